@@ -71,7 +71,7 @@ func (c *Cluster) respondingPeers(from raft.ID) (out []*server.Server) {
 // isMemberBootstrapped. This is the only way to detect that an initial member has lost its data.
 func (c *Cluster) checkNotBootstrapped(id raft.ID) error {
 	knows := func(m *server.Server) bool { return m.HasPublished(id) }
-	if c.config.On(config.RuleWipedStaysOut) && slices.ContainsFunc(c.respondingPeers(id), knows) {
+	if c.config.On(config.RuleRejectWipedMember) && slices.ContainsFunc(c.respondingPeers(id), knows) {
 		return errors.New(apierr.AlreadyBootstrapped(id))
 	}
 	return nil

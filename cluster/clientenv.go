@@ -44,7 +44,7 @@ func (s clientEnv) Leader() raft.ID { return s.cluster.leader() }
 
 // TimeoutError returns the timeout error that o's endpoint would report for it.
 func (s clientEnv) TimeoutError(o *api.Op) string {
-	return s.cluster.member(o.Via).TimeoutError(&o.Request, o.Called)
+	return s.cluster.member(o.Via).TimeoutError(&o.Request, o.CallTime)
 }
 
 // Forget cancels a request on all members. It may be pending on several: a promotion, for example, is forwarded to the

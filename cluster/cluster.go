@@ -149,7 +149,7 @@ func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 	}
 	m := c.member(it.Member)
 	switch {
-	case m.Defers(&it.Task): // m.Do defers the task, whatever its kind
+	case m.ShouldDefer(&it.Task): // m.Do defers the task, whatever its kind
 	case it.Kind == event.WatchEvent:
 		return c.clients.WatchEvent(it, e)
 	case it.From != raft.None: // sent by another member
@@ -214,7 +214,7 @@ func (c *Cluster) blockedByPause(it *event.ScheduledEvent) bool {
 	case event.Deliver, event.ClientResponse, event.ClientTimeout, event.KeepAliveDue:
 		return false
 	}
-	return c.member(it.Member).Defers(&it.Task)
+	return c.member(it.Member).ShouldDefer(&it.Task)
 }
 
 // opFinished reports whether an operation is no longer pending.
@@ -252,7 +252,7 @@ func (c *Cluster) stale(it *event.ScheduledEvent) bool {
 			return true
 		}
 	}
-	return !c.member(it.Member).Expects(&it.Task, it.Incarnation)
+	return !c.member(it.Member).IsTaskValid(&it.Task, it.Incarnation)
 }
 
 // Events returns the ID of the last event, which is also the number of events so far.

@@ -45,7 +45,7 @@ func (h *histories) add(o *api.Op) {
 	if *h == nil {
 		*h = histories{}
 	}
-	end := int64(o.Returned)
+	end := int64(o.ReturnTime)
 	switch o.State {
 	case api.OpFailed:
 		return
@@ -54,7 +54,7 @@ func (h *histories) add(o *api.Op) {
 	}
 	note := func(key []byte, a access) {
 		(*h)[string(key)] = append((*h)[string(key)], porcupine.Operation{
-			ClientId: int(o.ID), Input: a, Call: int64(o.Called), Return: end,
+			ClientId: int(o.ID), Input: a, Call: int64(o.CallTime), Return: end,
 		})
 	}
 	switch does := o.KVOp(); {

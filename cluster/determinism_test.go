@@ -112,7 +112,7 @@ func (x *chaos) storeCommand() control.Command {
 	case 14:
 		return Line("progress w")
 	case 15:
-		if !x.c.config.On(config.RuleWipedStaysOut) {
+		if !x.c.config.On(config.RuleRejectWipedMember) {
 			return ToMembers(opcode.Wipe, a)
 		}
 	}

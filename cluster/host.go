@@ -69,7 +69,7 @@ func (h *host) Respond(to api.OpID, r *api.Response, by uint64) {
 }
 
 // ClientReady reports whether the client can receive a response, that is, it is neither paused nor reading slowly.
-func (h *host) ClientReady(op api.OpID) bool { return !h.cluster.clients.Slow(op) }
+func (h *host) ClientReady(op api.OpID) bool { return !h.cluster.clients.IsSlowWatcher(op) }
 
 // ConnectedSince reports whether the peer has been running, and the links in both directions uncut, since the given
 // time.
@@ -125,7 +125,7 @@ func (h *host) Trace(trace []raft.TraceEvent, dropped []raft.Entry, e *event.Eve
 			c.proposals.put(f.Term, f.Index, e.Op, e.ID)
 			c.clients.SetEntry(e.Op, f.Term, f.Index)
 		case raft.TraceCommit:
-			c.terms.Add(m.Raft(), raft.Index(f.Old), f.Index)
+			c.terms.Add(m.Raft(), raft.Index(f.Aux), f.Index)
 			if e.Op == 0 || e.Causes[1] == 0 {
 				op, by := c.proposals.get(f.Term, f.Index)
 				e.Causes[1] = by

@@ -46,8 +46,8 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 			e.Err = err.Error()
 		}
 	}
-	c.config, c.origin = &next, &server.Origin{Scene: &begin, EventID: e.ID}
-	c.clients = c.clients.Fresh(c.config)
+	c.config, c.origin = &next, &server.Origin{InitialState: &begin, EventID: e.ID}
+	c.clients = c.clients.NewEmpty(c.config)
 	c.queue, c.held, c.faults = clock.Queue[event.ScheduledEvent]{}, nil, nil
 	c.proposals, c.terms, c.milestones, c.view = proposalRing{}, state.CommittedTerms{}, milestoneState{}, nil
 	if err := c.bootstrap(e.ID); err != nil {
@@ -73,12 +73,14 @@ var unreachableReasons = [...]errdefs.Reason{
 // reachable state differs.
 func errUnreachable(s *control.InitialState) error {
 	f, near := reachable.Explain(s.Members)
-	r := &errdefs.CommandError{Reason: unreachableReasons[f.Kind], Member: f.Member, N: int64(f.Index), Of: int64(f.Term)}
-	if f.Kind == reachable.CommitBeyondLog {
-		r.Of = int64(len(s.Members[f.Member-1].Log))
+	r := &errdefs.CommandError{
+		Reason: unreachableReasons[f.Kind], Member: f.Member, N: int64(f.Index), Limit: int64(f.Term),
 	}
-	if f.Other != raft.None {
-		r.Text = api.MemberName(f.Other)
+	if f.Kind == reachable.CommitBeyondLog {
+		r.Limit = int64(len(s.Members[f.Member-1].Log))
+	}
+	if f.Peer != raft.None {
+		r.Text = api.MemberName(f.Peer)
 		if f.Kind == reachable.ImpossibleCommit {
 			r.Reason = errdefs.StateMissingEntry
 		}

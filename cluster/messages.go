@@ -102,7 +102,7 @@ func (c *Cluster) streamTime(bytes int64) clock.Time {
 // reportToSender tells the sender whether a message arrived, as etcd's transport does.
 func (c *Cluster) reportToSender(msg *transport.Message, arrived bool, by uint64) {
 	delay := (c.config.Timing.LinkMin + c.config.Timing.LinkMax) / 2
-	w := event.Task{Kind: event.PeerReport, Msg: msg, Arrived: arrived, Cause: by}
+	w := event.Task{Kind: event.PeerReport, Msg: msg, Delivered: arrived, Cause: by}
 	c.after(delay, event.ScheduledEvent{Task: w, Member: msg.From, Incarnation: msg.SenderIncarnation})
 }
 

@@ -77,11 +77,11 @@ func (c *Cluster) isTraceMilestone(m *server.Server, e *event.Event, f *raft.Tra
 	case raft.TraceProposed:
 		return c.isUserRequest(e)
 	case raft.TraceCommit:
-		return f.Of > 0 && c.isNewCommit(f)
+		return f.Total > 0 && c.isNewCommit(f)
 	case raft.TracePreCandidate, raft.TraceCandidate:
 		return c.isNewCampaign(m, f)
 	case raft.TraceStepDown:
-		return f.Old == uint64(raft.Leader) || f.Old == uint64(raft.Candidate) && c.termHasNoWinner(m, f.Term)
+		return f.Aux == uint64(raft.Leader) || f.Aux == uint64(raft.Candidate) && c.termHasNoWinner(m, f.Term)
 	case raft.TraceCandidateWaiting:
 		return c.termHasNoWinner(m, f.Term)
 	}
@@ -94,7 +94,7 @@ func (c *Cluster) isNewCommit(f *raft.TraceEvent) bool {
 		c.milestones.term = f.Term
 		return true
 	}
-	for i := f.Index; i > raft.Index(f.Old) && f.Index-i < raft.Index(len(c.proposals.slots)); i-- {
+	for i := f.Index; i > raft.Index(f.Aux) && f.Index-i < raft.Index(len(c.proposals.slots)); i-- {
 		if op, _ := c.proposals.get(f.Term, i); op != 0 && c.isUserRequest(&event.Event{Op: op}) {
 			return true
 		}

@@ -34,7 +34,7 @@ func TestReasons(t *testing.T) {
 		t.Error("a denied request is attributed to the apply-time check")
 	}
 	e := event.Event{Kind: event.UserCommand, Err: apierr.AlreadyBootstrapped(3)}
-	if got, _ := e.Reason(); got != config.RuleWipedStaysOut {
+	if got, _ := e.Reason(); got != config.RuleRejectWipedMember {
 		t.Errorf("reason for %q = %s", e.Err, got)
 	}
 }

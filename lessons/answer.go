@@ -57,7 +57,7 @@ func letter(i int) string { return string(rune('a' + i)) }
 // right returns the correct answer in the form that Player.Answer accepts.
 func (q *Question) right() string {
 	for i, o := range q.Options {
-		if o.Right {
+		if o.Correct {
 			return letter(i)
 		}
 	}
@@ -80,7 +80,7 @@ func (q *Question) words(answer string) i18n.String {
 			return o.Text
 		}
 	}
-	return locale.Same(answer)
+	return locale.Untranslated(answer)
 }
 
 // reason returns the explanation of why an option is right or wrong, if there is one.

@@ -83,8 +83,8 @@ func (r *reader) completeQuestion(q *Question) {
 	right := 0
 	for _, o := range q.Options {
 		r.need(r.whole(o.Text), o.At, i18n.Text("fix.no-words"))
-		r.need(o.Right || r.whole(o.Reason), o.At, i18n.Text("fix.no-reason"))
-		if o.Right {
+		r.need(o.Correct || r.whole(o.Reason), o.At, i18n.Text("fix.no-reason"))
+		if o.Correct {
 			right++
 		}
 	}

@@ -1,9 +1,9 @@
 package lessons
 
-// DeadEnd reports whether the step's solution can no longer reach the goal from the current state. It runs the solution
-// in a clone of the session and ignores errors from commands that were already issued. It always returns false for
-// lessons with ports, because requests from etcdctl cannot be undone.
-func (p *Player) DeadEnd() (bool, error) {
+// IsDeadEnd reports whether the step's solution can no longer reach the goal from the current state. It runs the
+// solution in a clone of the session and ignores errors from commands that were already issued. It always returns false
+// for lessons with ports, because requests from etcdctl cannot be undone.
+func (p *Player) IsDeadEnd() (bool, error) {
 	step, run, prog, ok := p.step()
 	if !ok || run.met || run.waits(step) || step.WatchOnly() || p.now() == run.start || p.lesson.Ports {
 		return false, nil

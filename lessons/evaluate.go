@@ -23,7 +23,7 @@ type stepRun struct {
 	conditions []bool   // which goal conditions currently hold
 	hints      []bool   // which hints are shown
 	answer     string   // option letter or free text
-	revealed   bool     // whether ShowMe supplied the answer
+	revealed   bool     // whether ShowSolution supplied the answer
 	watched    bool     // whether the solution of a watch-only step has been played
 	met        bool     // whether the goal was reached, at metAt
 	metAt      position

@@ -119,7 +119,7 @@ func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 		case "minutes":
 			l.Minutes = int(r.number(f, 1, 120))
 		case "needs":
-			l.Needs = r.matchingList(f, above, lessonID, i18n.Text("form.ids"))
+			l.Prerequisites = r.matchingList(f, above, lessonID, i18n.Text("form.ids"))
 		case "lesson":
 			l.NextLesson = r.matching(f, lessonID, i18n.Text("form.id"))
 		case "clients":

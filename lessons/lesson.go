@@ -16,26 +16,26 @@ type Line struct {
 
 // Lesson is a parsed lesson file.
 type Lesson struct {
-	File       string // file name as given to Parse, used in errors
-	ID         string // for example, "election"
-	Title      i18n.String
-	TitleAt    int    // line number of the title
-	Kind       string // KindLesson, KindChallenge or KindDemo
-	Form       string // predominant type of exercise; one of forms
-	Minutes    int
-	Needs      []Line     // IDs of prerequisite lessons
-	NextLesson string     // for a demo, ID of the lesson that it introduces
-	Covers     []Line     // curriculum topic IDs, such as "EL01"
-	Clients    i18n.Names // display names of the clients c1, c2, …
-	Ports      bool       // whether it is played with etcdctl in another terminal; see terminal.go
-	BuiltIn    bool       // whether it is embedded in the program, and therefore trusted
-	Scene      Scene
-	View       View
-	Goal       i18n.String // learning objective
-	End        i18n.String // closing summary and follow-up question
-	InPractice i18n.String // the equivalent command, flag or metric in a real etcd
-	Steps      []Step
-	Review     []Question // questions for spaced repetition
+	File          string // file name as given to Parse, used in errors
+	ID            string // for example, "election"
+	Title         i18n.String
+	TitleAt       int    // line number of the title
+	Kind          string // KindLesson, KindChallenge or KindDemo
+	Form          string // predominant type of exercise; one of forms
+	Minutes       int
+	Prerequisites []Line     // IDs of prerequisite lessons
+	NextLesson    string     // for a demo, ID of the lesson that it introduces
+	Covers        []Line     // curriculum topic IDs, such as "EL01"
+	Clients       i18n.Names // display names of the clients c1, c2, …
+	Ports         bool       // whether it is played with etcdctl in another terminal; see terminal.go
+	BuiltIn       bool       // whether it is embedded in the program, and therefore trusted
+	Scene         Scene
+	View          View
+	Goal          i18n.String // learning objective
+	End           i18n.String // closing summary and follow-up question
+	InPractice    i18n.String // the equivalent command, flag or metric in a real etcd
+	Steps         []Step
+	Review        []Question // questions for spaced repetition
 }
 
 // The kinds of lessons.
@@ -124,10 +124,10 @@ type Question struct {
 
 // Option is one answer to a multiple-choice question.
 type Option struct {
-	At     int
-	Right  bool
-	Text   i18n.String
-	Reason i18n.String
+	At      int
+	Correct bool
+	Text    i18n.String
+	Reason  i18n.String
 }
 
 // Goal holds the conditions for completing a step.

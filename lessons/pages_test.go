@@ -20,7 +20,7 @@ func CoursePage() string {
 		fmt.Fprintf(&b, "\n## %s · %s\n\n", c.Title[i18n.English], c.Title[i18n.Chinese])
 		b.WriteString("| Lesson | Title | Objective | Minutes | Prerequisites |\n|---|---|---|---|---|\n")
 		for _, l := range c.Lessons {
-			needs := joinLines(l.Needs)
+			needs := joinLines(l.Prerequisites)
 			if needs == "" {
 				needs = "–"
 			}

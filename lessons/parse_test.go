@@ -45,7 +45,7 @@ func TestParse(t *testing.T) {
 
 // TestPresetOfRules checks that a scene can select the rules of the Raft paper by preset name.
 func TestPresetOfRules(t *testing.T) {
-	for word, want := range map[string][]string{"paper": config.OffInPaper, "etcd": nil, "{ noop: off }": {"noop"}} {
+	for word, want := range map[string][]string{"paper": config.RulesNotInPaper, "etcd": nil, "{ noop: off }": {"noop"}} {
 		r := reader{lesson: &Lesson{}}
 		m, ok := r.yaml([]byte("rules: "+word), 0)
 		if !ok {
@@ -112,7 +112,7 @@ func change(t *testing.T, d *datadriven.TestData, base string) string {
 func describe(l *Lesson) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %s / %s, %s %s, %d min, needs %v covers %v\n",
-		l.ID, l.Title[i18n.English], l.Title[i18n.Chinese], l.Kind, l.Form, l.Minutes, joinLines(l.Needs),
+		l.ID, l.Title[i18n.English], l.Title[i18n.Chinese], l.Kind, l.Form, l.Minutes, joinLines(l.Prerequisites),
 		joinLines(l.Covers))
 	describeScene(&b, "scene", &l.Scene)
 	fmt.Fprintf(&b, "view %v zoom %q\ngoal %s / %s\nend %s / %s\n",
@@ -183,7 +183,7 @@ func describeQuestion(b *strings.Builder, q *Question) {
 	fmt.Fprintf(b, "  question %s at %d: %s / %s = %s / %s; verify %s\n",
 		q.ID, q.At, q.Text[i18n.English], q.Text[i18n.Chinese], q.Answer[i18n.English], q.Answer[i18n.Chinese], q.Verify.Text)
 	for _, o := range q.Options {
-		fmt.Fprintf(b, "    %t %s / %s: %s / %s\n", o.Right, o.Text[i18n.English], o.Text[i18n.Chinese],
+		fmt.Fprintf(b, "    %t %s / %s: %s / %s\n", o.Correct, o.Text[i18n.English], o.Text[i18n.Chinese],
 			o.Reason[i18n.English], o.Reason[i18n.Chinese])
 	}
 }

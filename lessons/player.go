@@ -315,7 +315,7 @@ func (p *Player) Next() (bool, error) {
 func (p *Player) Resume(id string) error {
 	at := slices.IndexFunc(p.lesson.Steps, func(s Step) bool { return s.ID == id })
 	for p.at < at {
-		if err := p.ShowMe(); err != nil {
+		if err := p.ShowSolution(); err != nil {
 			return err
 		}
 		if moved, err := p.Next(); err != nil || !moved {
@@ -373,7 +373,7 @@ func (p *Player) mayRun(c *command.Call) error {
 	case slices.ContainsFunc(step.Deny, named):
 		return &errdefs.CommandError{Reason: errdefs.NotInStep, Text: name}
 	case len(step.Allow) > 0 && !slices.ContainsFunc(step.Allow, named):
-		return &errdefs.CommandError{Reason: errdefs.OnlyInStep, Known: texts(step.Allow)}
+		return &errdefs.CommandError{Reason: errdefs.OnlyInStep, Alternatives: texts(step.Allow)}
 	case c.Action == command.Undo && !p.mayUndo(run):
 		return &errdefs.CommandError{Reason: errdefs.NothingToUndoInStep}
 	case slices.Contains(restarts(), c.Action):
@@ -404,8 +404,8 @@ func texts(lines []Line) []string {
 	return texts
 }
 
-// ShowMe rewinds the step and plays its solution. It answers the question if the learner has not.
-func (p *Player) ShowMe() error {
+// ShowSolution rewinds the step and plays its solution. It answers the question if the learner has not.
+func (p *Player) ShowSolution() error {
 	step, run, _, ok := p.step()
 	if !ok {
 		return nil

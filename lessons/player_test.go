@@ -108,7 +108,7 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 		holds, err = p.RunUntil(c, clock.Time(ticks)*10*clock.Millisecond)
 		word = fmt.Sprintf("holds %t at %v, event %d\n", holds, p.Session().View().At, p.Session().Pos())
 	case "showme":
-		err = p.ShowMe()
+		err = p.ShowSolution()
 	case "choose":
 		err = p.Choose(strings.TrimSpace(d.Input))
 	case "takeback":
@@ -117,7 +117,7 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 		word = fmt.Sprintf("%t\n", back)
 	case "astray":
 		var stuck bool
-		stuck, err = p.DeadEnd()
+		stuck, err = p.IsDeadEnd()
 		word = fmt.Sprintf("%t\n", stuck)
 	case "film":
 		from, ok := p.TakePlayback()
@@ -197,7 +197,7 @@ func showQuestion(q *QuestionView, line func(string, bool, string, ...any)) {
 	line("said", q.Answer != "", "%q told %t", q.Answer, q.Revealed)
 	if f := q.Feedback; f != nil {
 		line("you said", true, "%q, it was %q, right %t, proved %t; %s; %s",
-			f.Given[i18n.English], f.Expected[i18n.English], f.Right, f.Proved, f.Reason[i18n.English],
+			f.Given[i18n.English], f.Expected[i18n.English], f.Correct, f.Confirmed, f.Reason[i18n.English],
 			f.ExpectedReason[i18n.English])
 	}
 }

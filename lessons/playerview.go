@@ -57,7 +57,7 @@ type QuestionView struct {
 	Text     i18n.String
 	Options  []OptionView // empty for a free-text question
 	Answer   string       // option letter or free text; "" if unanswered
-	Revealed bool         // whether ShowMe supplied the answer
+	Revealed bool         // whether ShowSolution supplied the answer
 	Feedback *Feedback    // nil until the outcome is known
 }
 
@@ -71,8 +71,8 @@ type OptionView struct {
 type Feedback struct {
 	Given          i18n.String
 	Expected       i18n.String
-	Right          bool
-	Proved         bool        // whether the run confirmed Expected; false if it diverged from the lesson
+	Correct        bool
+	Confirmed      bool        // whether the run confirmed Expected; false if it diverged from the lesson
 	Reason         i18n.String // why the given answer is right or wrong
 	ExpectedReason i18n.String // why Expected is correct, if the given answer was wrong
 }
@@ -174,12 +174,13 @@ func viewQuestion(q *Question, answer string, known, proved bool) *QuestionView 
 	}
 	right := q.right()
 	v.Feedback = &Feedback{
-		Given: q.words(answer), Expected: q.words(right), Right: q.isRight(answer), Proved: proved, Reason: q.reason(answer),
+		Given: q.words(answer), Expected: q.words(right), Correct: q.isRight(answer), Confirmed: proved,
+		Reason: q.reason(answer),
 	}
 	if len(q.Options) == 0 {
 		v.Feedback.Expected = q.Answer
 	}
-	if !v.Feedback.Right {
+	if !v.Feedback.Correct {
 		v.Feedback.ExpectedReason = q.reason(right)
 	}
 	return v

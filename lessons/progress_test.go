@@ -91,7 +91,7 @@ func TestProgress(t *testing.T) {
 	if v := again.View(); v.StepID != "second" || again.Session().View().Members[0].Up {
 		t.Fatalf("resumed at %q", v.StepID)
 	}
-	must(again.ShowMe())
+	must(again.ShowSolution())
 	if moved, err := again.Next(); err != nil || !moved || !again.View().Finished {
 		t.Fatal(moved, err)
 	}
@@ -111,10 +111,10 @@ func TestProgress(t *testing.T) {
 	if len(due) != 2 {
 		t.Fatalf("%d questions are due, want 2", len(due))
 	}
-	if f := loaded.Grade(due[0], "2", monday.AddDate(0, 0, 1)); !f.Right {
+	if f := loaded.Grade(due[0], "2", monday.AddDate(0, 0, 1)); !f.Correct {
 		t.Fatalf("2 is not right: %+v", f)
 	}
-	if f := loaded.Grade(due[1], "b", monday.AddDate(0, 0, 1)); f.Right || f.Reason[i18n.English] != "Yes." {
+	if f := loaded.Grade(due[1], "b", monday.AddDate(0, 0, 1)); f.Correct || f.Reason[i18n.English] != "Yes." {
 		t.Fatalf("no is right: %+v", f)
 	}
 	wantSaved(t, loaded, strings.ReplaceAll(strings.ReplaceAll(want, "review-1 1 2026-03-03", "review-1 2 2026-03-05"),

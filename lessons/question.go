@@ -43,7 +43,7 @@ func (r *reader) readPredict(f fenceBlock) {
 // option parses one option. It is either "- text | en: reason | zh: reason", or "- en: text | reason" followed by an
 // indented "zh: text | reason".
 func (r *reader) option(lines []Line) Option {
-	o := Option{At: lines[0].At, Right: lines[0].Text[0] == '*'}
+	o := Option{At: lines[0].At, Correct: lines[0].Text[0] == '*'}
 	first := strings.TrimSpace(lines[0].Text[1:])
 	if _, _, long := cutLang(first); !long {
 		r.shortOption(&o, first, lines[1:])
@@ -77,7 +77,7 @@ func (r *reader) shortOption(o *Option, line string, more []Line) {
 	}
 	parts := strings.Split(line, "|")
 	word := strings.TrimSpace(parts[0])
-	o.Text = locale.Same(word)
+	o.Text = locale.Untranslated(word)
 	for _, p := range parts[1:] {
 		if lang, reason, found := cutLang(strings.TrimSpace(p)); found {
 			o.Reason[lang] = reason
@@ -94,7 +94,7 @@ func (r *reader) readAsk(f fenceBlock) {
 	for _, l := range f.lines {
 		if rest, ok := strings.CutPrefix(l.Text, "answer:"); ok {
 			word := strings.TrimSpace(rest)
-			q.Answer = locale.Same(word)
+			q.Answer = locale.Untranslated(word)
 		} else if rest, ok := strings.CutPrefix(l.Text, "verify:"); ok {
 			q.Verify = Line{strings.TrimSpace(rest), l.At}
 		} else {

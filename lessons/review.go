@@ -59,7 +59,7 @@ func (p *Progress) Grade(r ReviewItem, answer string, today time.Time) Feedback 
 	view := viewQuestion(r.Question, answer, true, true)
 	cards := p.Lessons[r.Lesson.ID].Cards
 	card := cards[r.Question.ID]
-	if card.Box = min(card.Box+1, len(intervals)); !view.Feedback.Right {
+	if card.Box = min(card.Box+1, len(intervals)); !view.Feedback.Correct {
 		card.Box = 1
 	}
 	card.Due = day(today).AddDate(0, 0, intervals[card.Box-1])

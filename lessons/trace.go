@@ -52,7 +52,7 @@ func (t *tracer) step(step *Step) error {
 	}
 	t.text.WriteString("----\n")
 	from := t.p.runs[t.p.at].prelude.event
-	if err := t.p.ShowMe(); err != nil {
+	if err := t.p.ShowSolution(); err != nil {
 		return err
 	}
 	t.events(from)

@@ -118,7 +118,7 @@ func order(lessons []*Lesson) Problems {
 	needs := map[string][]Line{}
 	for _, c := range Course() {
 		for _, l := range c.Lessons {
-			needs[l.ID] = l.Needs
+			needs[l.ID] = l.Prerequisites
 		}
 	}
 	seen := map[string]string{}
@@ -126,10 +126,10 @@ func order(lessons []*Lesson) Problems {
 		if other, ok := seen[l.ID]; ok {
 			ps = append(ps, Problem{l.File, 1, i18n.FormatAll(i18n.Text("fix.two-ids"), "id", l.ID, "file", other)})
 		}
-		seen[l.ID], needs[l.ID] = l.File, l.Needs
+		seen[l.ID], needs[l.ID] = l.File, l.Prerequisites
 	}
 	for _, l := range lessons {
-		for _, n := range l.Needs {
+		for _, n := range l.Prerequisites {
 			switch _, known := needs[n.Text]; {
 			case !known:
 				ps = append(ps, Problem{l.File, n.At, i18n.FormatAll(i18n.Text("fix.no-need"), "id", n.Text)})
@@ -252,7 +252,7 @@ func (h *verifier) mistake(step *Step, m *Mistake, run *stepRun) error {
 // solve plays the solution and reports whether it reached the goal.
 func (h *verifier) solve(step *Step, run *stepRun) bool {
 	p := h.player
-	if err := p.ShowMe(); err != nil {
+	if err := p.ShowSolution(); err != nil {
 		h.take(err, step.At)
 		return false
 	}

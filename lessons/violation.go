@@ -65,8 +65,8 @@ func (s *Step) expandedSolution() []Line {
 	return lines
 }
 
-// Picks returns the choices that the solution makes, in order.
-func (s *Step) Picks() (picks []Choice) {
+// SolutionChoices returns the choices that the solution makes, in order.
+func (s *Step) SolutionChoices() (picks []Choice) {
 	for _, l := range s.Solution {
 		if option, picked := strings.CutPrefix(l.Text, "pick "); picked {
 			picks = append(picks, s.Choices[option[0]-'a'])

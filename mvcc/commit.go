@@ -31,7 +31,7 @@ func (s *Store) CommitStep() (done bool, err error) {
 	switch {
 	case s.rules.SeparateBucketCommit && len(s.buffer.rows) > 0 && len(s.buffer.changes) > 0:
 		write, after = s.buffer.writeRows, func() { s.buffer.rows, s.buffer.entry.rows = nil, 0 }
-	case s.rules.IndexEarly && s.applied != s.saved:
+	case s.rules.EarlyConsistentIndex && s.applied != s.saved:
 		write, after = s.indexFirst()
 	}
 	if err := s.backend.write(write); err != nil {

@@ -32,10 +32,10 @@ func (s *Store) Compact(rev int64) error {
 		return ErrFutureRev
 	}
 	mark := appendRowKey(nil, Revision{Main: rev}, false)
-	if s.rules.FinishFirst {
+	if s.rules.EarlyFinishedCompactRev {
 		s.SetMeta(metaFinishedCompact, mark)
 	}
-	if !s.rules.NoScheduledMark {
+	if !s.rules.NoScheduledCompactRev {
 		s.SetMeta(metaScheduledCompact, mark)
 		if err := s.Commit(); err != nil {
 			return err

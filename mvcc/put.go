@@ -104,7 +104,7 @@ func (t *Txn) End() []Event {
 	s := t.store
 	t.store = nil
 	if t.last == 0 {
-		if s.rules.RevisionAlwaysMoves {
+		if s.rules.AlwaysBumpRevision {
 			s.revision, s.view = t.rev.Main, nil
 		}
 		return nil

@@ -6,7 +6,7 @@ type Rules struct {
 	// each change in a transaction gets its own main revision
 	RevisionPerChange bool `rule:"txn-one-revision" source:"etcd storeTxnWrite"`
 	// a transaction without changes also increments the revision
-	RevisionAlwaysMoves bool `rule:"revision-counts-changes" source:"etcd storeTxnWrite.End"`
+	AlwaysBumpRevision bool `rule:"revision-counts-changes" source:"etcd storeTxnWrite.End"`
 	// a read at a past revision returns the latest version
 	ReadNewest bool `rule:"read-at-revision" source:"etcd keyIndex.get"`
 	// a read below the compacted revision is served from the remaining data
@@ -16,11 +16,11 @@ type Rules struct {
 	// compaction removes a tombstone at the compacted revision
 	DropTombstone bool `rule:"compact-keeps-tombstone" source:"etcd issues 18089, 19179"`
 	// compaction deletes rows without first persisting scheduledCompactRev
-	NoScheduledMark bool `rule:"compact-schedule-first" source:"etcd kvstore.go updateCompactRev; issue 17780"`
+	NoScheduledCompactRev bool `rule:"compact-schedule-first" source:"etcd kvstore.go updateCompactRev; issue 17780"`
 	// compaction persists finishedCompactRev before it deletes rows
-	FinishFirst bool `rule:"compact-finish-last" source:"etcd kvstore_compaction.go; issue 17780"`
+	EarlyFinishedCompactRev bool `rule:"compact-finish-last" source:"etcd kvstore_compaction.go; issue 17780"`
 	// the consistent index of the latest entry is committed before that entry's changes
-	IndexEarly bool `rule:"consistent-index-in-transaction" source:"etcd OnPreCommitUnsafe; issue 13766"`
+	EarlyConsistentIndex bool `rule:"consistent-index-in-transaction" source:"etcd OnPreCommitUnsafe; issue 13766"`
 	// other buckets are committed before the key bucket, in a separate transaction
 	SeparateBucketCommit bool `rule:"one-transaction-in-file" source:"etcd lessor.Revoke"`
 	// deleting a row does not force an immediate commit

@@ -30,7 +30,7 @@ func (n *Node) handleAppend(m *Message) {
 	}
 	n.record(TraceEvent{
 		Kind: TraceAppended, Rule: why, Peer: m.From, Term: n.term, Index: last, N: fresh,
-		Old: uint64(n.log.lastIndex() - last),
+		Aux: uint64(n.log.lastIndex() - last),
 	})
 	commit := min(m.Commit, last)
 	if n.cfg.Rules.CommitBeyondAppend {
@@ -63,7 +63,7 @@ func (n *Node) respondBelowCommit(m *Message) {
 	}
 	if first := n.log.conflict(known); first != 0 && first <= n.log.committed {
 		n.violate(TraceEvent{
-			Rule: ruleCommittedStays, Peer: m.From, Term: n.term, Index: first, Old: uint64(n.log.committed),
+			Rule: ruleCommittedStays, Peer: m.From, Term: n.term, Index: first, Aux: uint64(n.log.committed),
 		})
 	}
 	n.record(TraceEvent{
@@ -100,7 +100,7 @@ func (n *Node) truncateAndTrace(keep Index, leader ID, why *Rule) {
 	last := n.log.lastIndex()
 	n.truncate(keep)
 	n.record(TraceEvent{
-		Kind: TraceTruncated, Rule: why, Peer: leader, Term: n.term, Index: keep, Old: uint64(last),
+		Kind: TraceTruncated, Rule: why, Peer: leader, Term: n.term, Index: keep, Aux: uint64(last),
 	})
 }
 
@@ -121,7 +121,7 @@ func (n *Node) rejectAppend(m *Message) {
 	}
 	n.record(TraceEvent{
 		Kind: TraceAppendRejected, Rule: why, Peer: m.From, Term: n.term, Index: m.Index,
-		Old: uint64(have), N: int(m.LogTerm), Of: int(n.log.lastIndex()),
+		Aux: uint64(have), N: int(m.LogTerm), Total: int(n.log.lastIndex()),
 	})
 	hint, hintTerm := n.log.backtrack(m.Index, m.LogTerm)
 	n.sendAfterSync(&Message{

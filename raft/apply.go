@@ -39,7 +39,7 @@ func (n *Node) Applied(index Index) {
 	}
 	if index < n.log.applied || index > n.log.applying {
 		n.violate(TraceEvent{
-			Rule: ruleAppliedRange, Term: n.term, Index: index, Old: uint64(n.log.applied), N: int(n.log.applying),
+			Rule: ruleAppliedRange, Term: n.term, Index: index, Aux: uint64(n.log.applied), N: int(n.log.applying),
 		})
 		return
 	}

@@ -20,12 +20,12 @@ func (n *Node) maybeCommit() bool {
 	}
 	stored := TraceEvent{
 		Kind: TraceCommit, Rule: ruleCommitMajority, Term: n.term, Index: index,
-		Old: uint64(n.log.committed), N: n.replicas(index), Of: n.numVoters,
+		Aux: uint64(n.log.committed), N: n.replicas(index), Total: n.numVoters,
 	}
 	if t, _ := n.log.term(index); t != n.term && !n.cfg.Rules.CommitOldTerms {
 		if index > n.commitHeld {
 			n.commitHeld = index
-			stored.Kind, stored.Rule, stored.Old = TraceCommitHeld, ruleCommitOldTerm, uint64(t)
+			stored.Kind, stored.Rule, stored.Aux = TraceCommitHeld, ruleCommitOldTerm, uint64(t)
 			n.record(stored)
 		}
 		return false
@@ -69,12 +69,12 @@ func (n *Node) followCommit(commit Index, leader ID) {
 		return
 	}
 	if last := n.log.lastIndex(); commit > last {
-		n.violate(TraceEvent{Rule: ruleCommitRange, Peer: leader, Term: n.term, Index: commit, Old: uint64(last)})
+		n.violate(TraceEvent{Rule: ruleCommitRange, Peer: leader, Term: n.term, Index: commit, Aux: uint64(last)})
 		return
 	}
 	n.record(TraceEvent{
 		Kind: TraceCommit, Rule: ruleCommitFollows, Peer: leader, Term: n.term,
-		Index: commit, Old: uint64(n.log.committed),
+		Index: commit, Aux: uint64(n.log.committed),
 	})
 	n.log.committed = commit
 }

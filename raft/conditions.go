@@ -12,43 +12,43 @@ type Condition uint8
 // The conditions. Each comment names the ConditionCheck fields that apply. Package i18n renders them as text.
 const (
 	IfCommitted             Condition = iota + 1 // the entry at Index is committed
-	IfInLog                                      // the entry at Index is in the log, whose last index is Old
+	IfInLog                                      // the entry at Index is in the log, whose last index is Local
 	IfLeaderKnown                                // the leader of Term is known
-	IfLeaderCommit                               // the leader's commit index has reached Index; the last seen is Old
-	IfReplicated                                 // a quorum has persisted the entry: N of Of voters, Need required
+	IfLeaderCommit                               // the leader's commit index has reached Index; the last seen is Local
+	IfReplicated                                 // a quorum has persisted the entry: N of Total voters, Quorum required
 	IfReplicatedOutgoing                         // like IfReplicated, for the outgoing voters of a joint configuration
-	IfCurrentTerm                                // the entry's term, Old, is the leader's current Term
+	IfCurrentTerm                                // the entry's term, Local, is the leader's current Term
 	IfCommitPending                              // all conditions hold; the leader commits at its next commit check
 	IfLeader                                     // the member is the leader of Term
 	IfVoter                                      // the member is one of the N voters
-	IfTimeout                                    // the election timer has expired: N of Of ticks have elapsed
+	IfTimeout                                    // the election timer has expired: N of Total ticks have elapsed
 	IfCandidate                                  // the member is a candidate in Term
 	IfPreCandidate                               // the member is a pre-candidate for Term
-	IfVoteQuorum                                 // a quorum has granted its vote: N of Of voters, Need required
+	IfVoteQuorum                                 // a quorum has granted its vote: N of Total voters, Quorum required
 	IfVoteQuorumOutgoing                         // like IfVoteQuorum, for the outgoing voters of a joint configuration
 	IfPreVoteQuorum                              // a quorum has granted its pre-vote
 	IfPreVoteQuorumOutgoing                      // like IfPreVoteQuorum, for the outgoing voters
 	IfElectionWon                                // the member has won the election in Term that follows the pre-vote
-	IfTermNotStale                               // the candidate's Term is at least the voter's term, Old
+	IfTermNotStale                               // the candidate's Term is at least the voter's term, Local
 	IfTransfer                                   // the election is part of a leadership transfer
 	IfNoLeader                                   // the voter knows no leader
-	IfLeaseExpired                               // no message from leader Peer for Of ticks; the last was N ticks ago
+	IfLeaseExpired                               // no message from leader Peer for Total ticks; the last was N ticks ago
 	IfNotVoted                                   // the voter has not voted in Term; otherwise it voted for Peer
 	IfNoLeaderInTerm                             // the voter knows no leader of Term; otherwise the leader is Peer
-	IfLogTerm                                    // the candidate's last log term, Term, is at least the voter's, Old
-	IfLogLength                                  // the candidate's last index, Index, is at least the voter's, Old
+	IfLogTerm                                    // the candidate's last log term, Term, is at least the voter's, Local
+	IfLogLength                                  // the candidate's last index, Index, is at least the voter's, Local
 	NumConditions                                // one more than the last condition
 )
 
 // ConditionCheck is the result of evaluating one Condition. The meaning of the numeric fields depends on the condition.
 type ConditionCheck struct {
-	Condition   Condition
-	Holds       bool
-	Peer        ID
-	Term        Term
-	Index       Index
-	Old         uint64
-	N, Of, Need int
+	Condition        Condition
+	Holds            bool
+	Peer             ID
+	Term             Term
+	Index            Index
+	Local            uint64 // the member's own term or index, which is compared with Term or Index
+	N, Total, Quorum int
 }
 
 // WhyNotCommitted evaluates the conditions for the member described by v to commit the entry at index i. The first one
@@ -58,14 +58,16 @@ func WhyNotCommitted(v *View, i Index) []ConditionCheck {
 		return []ConditionCheck{{Condition: IfCommitted, Holds: true, Index: i}}
 	}
 	conditions := make([]ConditionCheck, 0, 5) // preallocated, because this is called for every frame
-	conditions = append(conditions, ConditionCheck{Condition: IfInLog, Holds: i <= v.Last, Index: i, Old: uint64(v.Last)})
+	conditions = append(conditions, ConditionCheck{
+		Condition: IfInLog, Holds: i <= v.Last, Index: i, Local: uint64(v.Last),
+	})
 	if i > v.Last {
 		return conditions
 	}
 	if v.Role != Leader {
 		return append(conditions,
 			ConditionCheck{Condition: IfLeaderKnown, Holds: v.Lead != None, Term: v.Term},
-			ConditionCheck{Condition: IfLeaderCommit, Index: i, Old: uint64(v.Commit)})
+			ConditionCheck{Condition: IfLeaderCommit, Index: i, Local: uint64(v.Commit)})
 	}
 	conditions = append(conditions, checkReplicated(v, IfReplicated, v.Conf.Voters, i))
 	if len(v.Conf.VotersOutgoing) > 0 {
@@ -73,7 +75,7 @@ func WhyNotCommitted(v *View, i Index) []ConditionCheck {
 	}
 	e, _ := v.Entry(i)
 	conditions = append(conditions,
-		ConditionCheck{Condition: IfCurrentTerm, Holds: e.Term == v.Term, Term: v.Term, Old: uint64(e.Term)})
+		ConditionCheck{Condition: IfCurrentTerm, Holds: e.Term == v.Term, Term: v.Term, Local: uint64(e.Term)})
 	if !slices.ContainsFunc(conditions, func(c ConditionCheck) bool { return !c.Holds }) {
 		conditions = append(conditions, ConditionCheck{Condition: IfCommitPending, Holds: true})
 	}
@@ -94,7 +96,7 @@ func checkReplicated(v *View, what Condition, voters []ID, i Index) ConditionChe
 // majority checks whether n is a quorum of voters under the rules in effect in v.
 func majority(v *View, what Condition, n int, voters []ID) ConditionCheck {
 	need := quorum.Threshold(len(voters), v.voters.Half)
-	return ConditionCheck{Condition: what, Holds: n >= need, N: n, Of: len(voters), Need: need}
+	return ConditionCheck{Condition: what, Holds: n >= need, N: n, Total: len(voters), Quorum: need}
 }
 
 // WhyNotLeader evaluates the conditions for the member described by v to become leader of the next term, or of the
@@ -107,7 +109,7 @@ func WhyNotLeader(v *View) []ConditionCheck {
 	conditions := []ConditionCheck{{Condition: IfVoter, Holds: voter, N: len(v.Conf.Voters)}}
 	if v.Role == Follower {
 		return append(conditions,
-			ConditionCheck{Condition: IfTimeout, Holds: v.Elapsed >= v.Timeout, N: v.Elapsed, Of: v.Timeout},
+			ConditionCheck{Condition: IfTimeout, Holds: v.Elapsed >= v.Timeout, N: v.Elapsed, Total: v.Timeout},
 			ConditionCheck{Condition: IfCandidate, Term: v.Term})
 	}
 	if v.Role == Candidate {
@@ -140,7 +142,9 @@ func checkVotes(v *View, now, before Condition) []ConditionCheck {
 // WhyVoteRejected evaluates the conditions for the member described by v to grant the vote or pre-vote requested by m.
 // The first one that does not hold is the reason for the rejection. If all hold, the vote is granted.
 func WhyVoteRejected(v *View, m Message) []ConditionCheck {
-	conditions := []ConditionCheck{{Condition: IfTermNotStale, Holds: m.Term >= v.Term, Term: m.Term, Old: uint64(v.Term)}}
+	conditions := []ConditionCheck{
+		{Condition: IfTermNotStale, Holds: m.Term >= v.Term, Term: m.Term, Local: uint64(v.Term)},
+	}
 	if v.Lease > 0 && m.Term > v.Term {
 		conditions = append(conditions, checkLease(v, m.Transfer))
 	}
@@ -151,10 +155,10 @@ func WhyVoteRejected(v *View, m Message) []ConditionCheck {
 	}
 	own := v.LastTerm()
 	conditions = append(conditions,
-		ConditionCheck{Condition: IfLogTerm, Holds: m.LogTerm >= own, Term: m.LogTerm, Old: uint64(own)})
+		ConditionCheck{Condition: IfLogTerm, Holds: m.LogTerm >= own, Term: m.LogTerm, Local: uint64(own)})
 	if m.LogTerm == own {
 		conditions = append(conditions,
-			ConditionCheck{Condition: IfLogLength, Holds: m.Index >= v.Last, Index: m.Index, Old: uint64(v.Last)})
+			ConditionCheck{Condition: IfLogLength, Holds: m.Index >= v.Last, Index: m.Index, Local: uint64(v.Last)})
 	}
 	return conditions
 }
@@ -167,5 +171,7 @@ func checkLease(v *View, transfer bool) ConditionCheck {
 	case v.Lead == None:
 		return ConditionCheck{Condition: IfNoLeader, Holds: true}
 	}
-	return ConditionCheck{Condition: IfLeaseExpired, Holds: v.Elapsed >= v.Lease, Peer: v.Lead, N: v.Elapsed, Of: v.Lease}
+	return ConditionCheck{
+		Condition: IfLeaseExpired, Holds: v.Elapsed >= v.Lease, Peer: v.Lead, N: v.Elapsed, Total: v.Lease,
+	}
 }

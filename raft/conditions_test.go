@@ -35,5 +35,5 @@ var conditionNames = [NumConditions]string{
 func (c ConditionCheck) String() string {
 	return fmt.Sprint(c.Holds, " ", conditionNames[c.Condition]) + numbers(
 		number{"peer", uint64(c.Peer)}, number{"term", uint64(c.Term)}, number{"index", uint64(c.Index)},
-		number{"old", c.Old}, number{"n", uint64(c.N)}, number{"of", uint64(c.Of)}, number{"need", uint64(c.Need)})
+		number{"old", c.Local}, number{"n", uint64(c.N)}, number{"of", uint64(c.Total)}, number{"need", uint64(c.Quorum)})
 }

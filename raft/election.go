@@ -54,11 +54,11 @@ func (n *Node) requestVotes(kind MessageType, term Term, transfer bool) {
 // caller must record the reset of the election timer.
 func (n *Node) becomeFollower(term Term, why *Rule, peer ID) {
 	if n.role != Follower {
-		n.record(TraceEvent{Kind: TraceStepDown, Rule: why, Peer: peer, Term: n.term, Old: uint64(n.role)})
+		n.record(TraceEvent{Kind: TraceStepDown, Rule: why, Peer: peer, Term: n.term, Aux: uint64(n.role)})
 	}
 	n.traceLostReads()
 	if term > n.term {
-		n.record(TraceEvent{Kind: TraceTerm, Rule: ruleHigherTerm, Peer: peer, Term: term, Old: uint64(n.term)})
+		n.record(TraceEvent{Kind: TraceTerm, Rule: ruleHigherTerm, Peer: peer, Term: term, Aux: uint64(n.term)})
 	}
 	n.reset(term)
 	n.role = Follower
@@ -82,7 +82,7 @@ func (n *Node) learnLeader(id ID) {
 		return
 	}
 	if n.lead != None {
-		n.violate(TraceEvent{Rule: ruleTwoLeaders, Peer: id, Term: n.term, Old: uint64(n.lead)})
+		n.violate(TraceEvent{Rule: ruleTwoLeaders, Peer: id, Term: n.term, Aux: uint64(n.lead)})
 	}
 	n.lead = id
 	n.record(TraceEvent{Kind: TraceLeaderKnown, Rule: ruleLeaderKnown, Peer: id, Term: n.term})
@@ -188,10 +188,10 @@ func (n *Node) becomeLeader() {
 	votes := n.votes
 	n.reset(n.term)
 	n.role, n.lead, n.votes = Leader, n.cfg.ID, votes
-	n.record(TraceEvent{Kind: TraceElected, Rule: ruleMajorityElects, Term: n.term, N: n.grants(), Of: n.numVoters})
+	n.record(TraceEvent{Kind: TraceElected, Rule: ruleMajorityElects, Term: n.term, N: n.grants(), Total: n.numVoters})
 	if n.cfg.Rules.DropTail && n.log.committed < n.log.lastIndex() {
 		n.violate(TraceEvent{
-			Rule: ruleLeaderAppendOnly, Term: n.term, Index: n.log.committed, Old: uint64(n.log.lastIndex()),
+			Rule: ruleLeaderAppendOnly, Term: n.term, Index: n.log.committed, Aux: uint64(n.log.lastIndex()),
 		})
 		n.truncate(n.log.committed)
 	}
@@ -242,7 +242,7 @@ func (n *Node) checkQuorum() bool {
 		}
 	}
 	if n.voters.Vote(active) != quorum.Won {
-		n.record(TraceEvent{Kind: TraceQuorumLost, Rule: ruleCheckQuorum, Term: n.term, N: heard, Of: n.numVoters})
+		n.record(TraceEvent{Kind: TraceQuorumLost, Rule: ruleCheckQuorum, Term: n.term, N: heard, Total: n.numVoters})
 		n.becomeFollower(n.term, ruleCheckQuorum, None)
 		n.resetTimer(ruleTimerTerm, None)
 		return false

@@ -28,7 +28,7 @@ func (n *Node) checkConfChanges(entries []Entry) []Entry {
 			continue
 		}
 		n.record(TraceEvent{
-			Kind: TraceConfRejected, Rule: why, Term: n.term, Index: index, Old: uint64(n.pendingConf), N: int(n.log.applied),
+			Kind: TraceConfRejected, Rule: why, Term: n.term, Index: index, Aux: uint64(n.pendingConf), N: int(n.log.applied),
 		})
 		entries = slices.Clone(entries) // the message owns the original
 		entries[i] = Entry{}
@@ -104,7 +104,7 @@ func (n *Node) switchConf(c ConfState, why *Rule, index Index) {
 	} else {
 		n.record(TraceEvent{
 			Kind: TraceConfig, Rule: why, Term: n.term, Index: index,
-			Old: uint64(len(c.Learners)), N: len(c.Voters), Of: len(c.VotersOutgoing),
+			Aux: uint64(len(c.Learners)), N: len(c.Voters), Total: len(c.VotersOutgoing),
 		})
 	}
 	if n.role != Leader {

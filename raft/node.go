@@ -91,7 +91,7 @@ func New(c Config, p Persisted) (*Node, error) {
 		saved: p.HardState, offered: p.Snapshot,
 	}
 	if commit > last { // passes validation only if a rule is disabled
-		n.violate(TraceEvent{Rule: ruleDiskKeeps, Term: n.term, Index: last, Old: uint64(commit)})
+		n.violate(TraceEvent{Rule: ruleDiskKeeps, Term: n.term, Index: last, Aux: uint64(commit)})
 	}
 	n.setInitialConf(&p)
 	n.termTimeout = n.cfg.timeout(n.term)

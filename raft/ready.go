@@ -86,7 +86,7 @@ func (n *Node) hardState() HardState {
 // driver must also have restored the state machine from it. Repeating an old seq has no effect.
 func (n *Node) Durable(seq uint64) {
 	if seq > n.seq {
-		n.violate(TraceEvent{Rule: ruleDurableRange, Term: n.term, N: int(seq), Of: int(n.seq)})
+		n.violate(TraceEvent{Rule: ruleDurableRange, Term: n.term, N: int(seq), Total: int(n.seq)})
 		return
 	}
 	done, synced := 0, false

@@ -128,11 +128,11 @@ func (n *Node) backtrack(p *progress, m *Message) {
 		n.ignore(m, ruleStaleResponse)
 		return
 	}
-	if rules.StayOptimistic && state == StateReplicate {
+	if rules.NoProbeOnReject && state == StateReplicate {
 		p.becomeReplicate()
 	}
 	n.record(TraceEvent{
-		Kind: TraceBacktrack, Rule: ruleBacktrack, Peer: p.id, Term: n.term, Index: p.next, Old: uint64(old),
+		Kind: TraceBacktrack, Rule: ruleBacktrack, Peer: p.id, Term: n.term, Index: p.next, Aux: uint64(old),
 	})
 	n.maybeSendAppend(p, true)
 }
@@ -145,7 +145,7 @@ func (n *Node) acknowledged(p *progress, index Index) {
 		return
 	}
 	if updated {
-		n.record(TraceEvent{Kind: TraceMatch, Rule: ruleMatch, Peer: p.id, Term: n.term, Index: index, Old: uint64(old)})
+		n.record(TraceEvent{Kind: TraceMatch, Rule: ruleMatch, Peer: p.id, Term: n.term, Index: index, Aux: uint64(old)})
 	}
 	switch {
 	case p.state == StateProbe:
@@ -185,7 +185,7 @@ func (n *Node) countOwn(index Index) {
 		return
 	}
 	n.record(TraceEvent{
-		Kind: TraceMatch, Rule: ruleMatchOwn, Peer: p.id, Term: n.term, Index: p.match, Old: uint64(old),
+		Kind: TraceMatch, Rule: ruleMatchOwn, Peer: p.id, Term: n.term, Index: p.match, Aux: uint64(old),
 	})
 	n.commitAndBroadcast()
 }

@@ -15,7 +15,7 @@ func (n *Node) OfferSnapshot(meta SnapshotMeta) {
 	case meta.Index < n.offered.Index:
 	case meta.Index > n.log.applying || ok && term != meta.Term:
 		n.violate(TraceEvent{
-			Rule: ruleSnapshotOfApplied, Term: n.term, Index: meta.Index, Old: uint64(n.log.applying), N: int(meta.Term),
+			Rule: ruleSnapshotOfApplied, Term: n.term, Index: meta.Index, Aux: uint64(n.log.applying), N: int(meta.Term),
 		})
 	default:
 		n.offered = meta
@@ -29,11 +29,11 @@ func (n *Node) Compact(index Index) {
 		return
 	}
 	if limit := min(n.log.applied, n.log.durable, n.offered.Index); index > limit {
-		n.violate(TraceEvent{Rule: ruleCompactRange, Term: n.term, Index: index, Old: uint64(limit)})
+		n.violate(TraceEvent{Rule: ruleCompactRange, Term: n.term, Index: index, Aux: uint64(limit)})
 		return
 	}
 	n.record(TraceEvent{
-		Kind: TraceCompacted, Rule: ruleCompact, Term: n.term, Index: index, Old: uint64(n.log.prevIndex + 1),
+		Kind: TraceCompacted, Rule: ruleCompact, Term: n.term, Index: index, Aux: uint64(n.log.prevIndex + 1),
 	})
 	n.log.compact(index)
 	n.compactConfHistory(index)
@@ -52,7 +52,7 @@ func (n *Node) sendSnapshot(p *progress) bool {
 	p.becomeSnapshot(n.offered.Index)
 	n.record(TraceEvent{
 		Kind: TraceSnapshotSent, Rule: ruleNeedsSnapshot, Peer: p.id, Term: n.term,
-		Index: n.offered.Index, Old: uint64(p.match), N: int(n.log.prevIndex + 1),
+		Index: n.offered.Index, Aux: uint64(p.match), N: int(n.log.prevIndex + 1),
 	})
 	n.send(&Message{Type: MsgSnap, To: p.id, Snapshot: &Snapshot{Meta: n.offered}})
 	return true
@@ -76,7 +76,7 @@ func (n *Node) handleSnapshot(m *Message) {
 func (n *Node) restore(m *Message) bool {
 	meta := &m.Snapshot.Meta
 	event := TraceEvent{
-		Kind: TraceSnapshotRejected, Peer: m.From, Term: n.term, Index: meta.Index, Old: uint64(n.log.committed),
+		Kind: TraceSnapshotRejected, Peer: m.From, Term: n.term, Index: meta.Index, Aux: uint64(n.log.committed),
 	}
 	switch {
 	case meta.Index <= n.log.committed && !n.cfg.Rules.InstallOldSnapshot:
@@ -101,7 +101,7 @@ func (n *Node) restore(m *Message) bool {
 // install replaces the log and the configuration. The driver restores the state machine before it calls Durable.
 func (n *Node) install(s *Snapshot) {
 	if s.Meta.Index < n.log.committed {
-		n.violate(TraceEvent{Rule: ruleCommitBack, Term: n.term, Index: s.Meta.Index, Old: uint64(n.log.committed)})
+		n.violate(TraceEvent{Rule: ruleCommitBack, Term: n.term, Index: s.Meta.Index, Aux: uint64(n.log.committed)})
 	}
 	n.limitOutstanding(min(n.log.committed, s.Meta.Index))
 	n.dropped = n.log.slice(max(min(n.log.committed, s.Meta.Index), n.log.prevIndex)+1, n.log.lastIndex())
@@ -151,7 +151,7 @@ func (n *Node) ReportUnreachable(id ID) {
 
 func (n *Node) recordState(p *progress, old ProgressState, why *Rule) {
 	n.record(TraceEvent{
-		Kind: TraceProgress, Rule: why, Peer: p.id, Term: n.term, Index: p.next, Old: uint64(old), N: int(p.state),
+		Kind: TraceProgress, Rule: why, Peer: p.id, Term: n.term, Index: p.next, Aux: uint64(old), N: int(p.state),
 	})
 }
 

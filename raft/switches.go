@@ -72,8 +72,8 @@ type Switches struct {
 	NoBacktrack bool `rule:"backtrack" source:"Raft §5.3"`
 	// SlowBacktrack ignores the rejection hint and decrements the next index by one.
 	SlowBacktrack bool `rule:"reject-hint" source:"Raft §5.3, etcd: RejectHint"`
-	// StayOptimistic keeps a peer in StateReplicate after a rejection.
-	StayOptimistic bool `rule:"probe-after-reject" source:"etcd: StateProbe"`
+	// NoProbeOnReject keeps a peer in StateReplicate after a rejection.
+	NoProbeOnReject bool `rule:"probe-after-reject" source:"etcd: StateProbe"`
 	// NoInflightLimit removes the limit on in-flight MsgApp messages.
 	NoInflightLimit bool `rule:"inflight-limit" source:"etcd: MaxInflightMsgs"`
 	// NoForwarding makes followers drop proposals instead of forwarding them.

@@ -14,7 +14,7 @@ func (n *Node) Tick() {
 		n.elapsed = 0
 		return
 	}
-	n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleElectionTimeout, Term: n.term, N: n.elapsed, Of: n.timeout})
+	n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleElectionTimeout, Term: n.term, N: n.elapsed, Total: n.timeout})
 	n.startElection()
 }
 
@@ -39,7 +39,7 @@ func (n *Node) tickLeader() {
 // is the leader, is not a voter, or has a snapshot or a committed configuration change to apply first.
 func (n *Node) Campaign() {
 	if n.mayCampaign() {
-		n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleCampaignRequested, Term: n.term, N: n.elapsed, Of: n.timeout})
+		n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleCampaignRequested, Term: n.term, N: n.elapsed, Total: n.timeout})
 		n.startElection()
 	}
 }
@@ -59,7 +59,7 @@ func (n *Node) waitsForConf() bool {
 		return false
 	}
 	n.record(TraceEvent{
-		Kind: TraceIgnored, Rule: ruleConfUnapplied, Term: n.term, Index: n.log.committed, Old: uint64(n.log.applied),
+		Kind: TraceIgnored, Rule: ruleConfUnapplied, Term: n.term, Index: n.log.committed, Aux: uint64(n.log.applied),
 	})
 	return true
 }

@@ -13,32 +13,32 @@ const (
 	TraceCandidate                              // became candidate in Term
 	TraceElected                                // became leader of Term with N votes
 	TraceStepDown                               // stepped down to follower; Rule is the reason
-	TraceTerm                                   // adopted the higher Term from Peer; Old is the previous term
+	TraceTerm                                   // adopted the higher Term from Peer; Aux is the previous term
 	TraceLeaderKnown                            // learned that Peer is the leader of Term
 	TraceVoteGranted                            // granted a vote (or pre-vote) to Peer in Term
 	TraceVoteRejected                           // rejected Peer's vote (or pre-vote) request; Rule is the reason
-	TraceVoteCounted                            // counted Peer's vote (Old is 1 if rejected); N of Of granted
+	TraceVoteCounted                            // counted Peer's vote (Aux is 1 if rejected); N of Total granted
 	TraceProposed                               // a leader appended a proposal at Index
 	TraceForwarded                              // a follower forwarded a request to the leader, Peer
 	TraceDropped                                // a proposal or read was dropped; Rule is the reason
 	TraceAppended                               // a follower accepted entries up to Index
-	TraceTruncated                              // a follower truncated its log after Index; the last index was Old
+	TraceTruncated                              // a follower truncated its log after Index; the last index was Aux
 	TraceAppendRejected                         // a follower rejected a MsgApp at Index; Rule is the reason
 	TraceMatch                                  // the leader advanced Peer's match index to Index
 	TraceBacktrack                              // the leader lowered Peer's next index to Index
-	TraceCommit                                 // commit index advanced from Old to Index; leader: N of Of replicas
+	TraceCommit                                 // commit index advanced from Aux to Index; leader: N of Total replicas
 	TraceIgnored                                // a message was ignored; Rule is the reason
 	TraceReadIndex                              // a read at Index started or was confirmed; Rule is the stage
 	TraceDurable                                // the local log is durable up to Index
 	TraceQuorumLost                             // CheckQuorum found too few active voters
-	TraceCommitHeld                             // N of Of voters have Index, but it is from the earlier term Old
+	TraceCommitHeld                             // N of Total voters have Index, but it is from the earlier term Aux
 	TraceViolation                              // an invariant was violated; Rule identifies it
 	TraceSnapshotSent                           // the leader sent Peer the snapshot at Index; its first index is N
 	TraceSnapshotInstalled                      // a follower restored the snapshot at Index; its last index was N
 	TraceSnapshotRejected                       // a follower ignored the snapshot at Index; Rule is the reason
-	TraceCompacted                              // the entries from Old to Index were compacted
-	TraceProgress                               // the leader changed Peer's ProgressState from Old to N
-	TraceConfig                                 // new configuration: N voters, Of outgoing voters, Old learners
+	TraceCompacted                              // the entries from Aux to Index were compacted
+	TraceProgress                               // the leader changed Peer's ProgressState from Aux to N
+	TraceConfig                                 // new configuration: N voters, Total outgoing voters, Aux learners
 	TraceConfRejected                           // a configuration change was rejected; Rule is the reason
 	TraceTransfer                               // leadership transfer to Peer; Rule is the stage
 	TraceCandidateWaiting                       // a candidate has lost Term and waits for its election timeout
@@ -72,30 +72,30 @@ func (k TraceKind) String() string {
 //
 // In addition to the fields documented with each TraceKind:
 //
-//	timeout            N of Of ticks have elapsed
+//	timeout            N of Total ticks have elapsed
 //	timer_reset        N is the new timeout in ticks
-//	stepdown           Old is the previous Role
-//	vote_rejected      depending on Rule: Old is the member voted for; or the known leader, last heard
-//	                   N ticks ago with a lease of Of; or the local last term or index, and N is the
+//	stepdown           Aux is the previous Role
+//	vote_rejected      depending on Rule: Aux is the member voted for; or the known leader, last heard
+//	                   N ticks ago with a lease of Total; or the local last term or index, and N is the
 //	                   candidate's; or the current term
-//	append_ok          N entries were new, and Old entries remain after Index
-//	append_rejected    N is the leader's term at Index, Old the local one, Of the local last index
-//	ignored            N is the MessageType and Old the current term
+//	append_ok          N entries were new, and Aux entries remain after Index
+//	append_rejected    N is the leader's term at Index, Aux the local one, Total the local last index
+//	ignored            N is the MessageType and Aux the current term
 //	read_index         N is the round and Peer the requesting member
 //	dropped            N reads were lost
-//	snapshot_sent      Old is Peer's match index
-//	snapshot_refused   Old is the commit index
-//	conf_rejected      N is the applied index and Old the index that must be applied first
-//	transfer           Index is Peer's match index and Old the leader's last index
+//	snapshot_sent      Aux is Peer's match index
+//	snapshot_refused   Aux is the commit index
+//	conf_rejected      N is the applied index and Aux the index that must be applied first
+//	transfer           Index is Peer's match index and Aux the leader's last index
 type TraceEvent struct {
-	Kind    TraceKind
-	PreVote bool // whether a vote event concerns a pre-vote
-	Rule    *Rule
-	Peer    ID
-	Term    Term
-	Index   Index
-	Old     uint64
-	N, Of   int
+	Kind     TraceKind
+	PreVote  bool // whether a vote event concerns a pre-vote
+	Rule     *Rule
+	Peer     ID
+	Term     Term
+	Index    Index
+	Aux      uint64 // a second term, index or ID, depending on Kind
+	N, Total int    // a count and the total that it is out of
 }
 
 // String formats the event compactly, such as "vote_granted vote-granted peer=3 term=2".
@@ -108,7 +108,7 @@ func (f TraceEvent) String() string {
 		text += " pre"
 	}
 	return text + numbers(number{"peer", uint64(f.Peer)}, number{"term", uint64(f.Term)}, number{"index", uint64(f.Index)},
-		number{"old", f.Old}, number{"n", uint64(f.N)}, number{"of", uint64(f.Of)})
+		number{"old", f.Aux}, number{"n", uint64(f.N)}, number{"of", uint64(f.Total)})
 }
 
 type number struct {
@@ -160,6 +160,6 @@ func (n *Node) violate(f TraceEvent) {
 func (n *Node) ignore(m *Message, why *Rule) {
 	n.record(TraceEvent{
 		Kind: TraceIgnored, Rule: why, Peer: m.From, Term: m.Term, Index: m.Index,
-		N: int(m.Type), Old: uint64(n.term),
+		N: int(m.Type), Aux: uint64(n.term),
 	})
 }

@@ -36,7 +36,7 @@ func (n *Node) handleTransfer(m *Message) {
 	}
 	n.elapsed, n.transferee = 0, m.From // the transfer must finish within one election timeout
 	n.record(TraceEvent{
-		Kind: TraceTransfer, Rule: ruleTransfer, Peer: m.From, Term: n.term, Index: p.match, Old: uint64(n.log.lastIndex()),
+		Kind: TraceTransfer, Rule: ruleTransfer, Peer: m.From, Term: n.term, Index: p.match, Aux: uint64(n.log.lastIndex()),
 	})
 	if !n.maybeTimeoutNow(p) {
 		n.maybeSendAppend(p, true)
@@ -65,7 +65,7 @@ func (n *Node) handleTimeoutNow(m *Message) {
 		n.ignore(m, ruleWrongRole)
 	case n.mayCampaign():
 		n.record(TraceEvent{
-			Kind: TraceTimeout, Rule: ruleTimeoutNow, Peer: m.From, Term: n.term, N: n.elapsed, Of: n.timeout,
+			Kind: TraceTimeout, Rule: ruleTimeoutNow, Peer: m.From, Term: n.term, N: n.elapsed, Total: n.timeout,
 		})
 		n.becomeCandidate()
 		n.requestVotes(MsgVote, n.term, true)

@@ -36,7 +36,7 @@ func (n *Node) handleVote(m *Message) {
 	n.sendAfterSync(&Message{Type: response, To: m.From, Term: m.Term})
 }
 
-// checkVote returns the rule that forbids the vote, or nil, and the values for TraceEvent.N and TraceEvent.Old.
+// checkVote returns the rule that forbids the vote, or nil, and the values for TraceEvent.N and TraceEvent.Aux.
 func (n *Node) checkVote(m *Message) (why *Rule, num int, old uint64) {
 	rules := &n.cfg.Rules
 	future := m.Type == MsgPreVote && m.Term > n.term
@@ -63,7 +63,7 @@ func (n *Node) checkVote(m *Message) (why *Rule, num int, old uint64) {
 func (n *Node) rejectVote(m *Message, why *Rule, num int, old uint64) {
 	n.record(TraceEvent{
 		Kind: TraceVoteRejected, Rule: why, Peer: m.From, Term: m.Term, Index: m.Index,
-		PreVote: m.Type == MsgPreVote, N: num, Old: old, Of: n.cfg.ElectionTick,
+		PreVote: m.Type == MsgPreVote, N: num, Aux: old, Total: n.cfg.ElectionTick,
 	})
 }
 
@@ -95,11 +95,11 @@ func (n *Node) countVote(from ID, granted bool, why *Rule) {
 		n.votes = slices.Insert(slices.Clip(n.votes), at, Vote{ID: from, Granted: granted, Order: len(n.votes) + 1})
 	}
 	event := TraceEvent{
-		Kind: TraceVoteCounted, Rule: why, Peer: from, Term: n.campaignTerm(), N: n.grants(), Of: n.numVoters,
+		Kind: TraceVoteCounted, Rule: why, Peer: from, Term: n.campaignTerm(), N: n.grants(), Total: n.numVoters,
 		PreVote: n.role == PreCandidate,
 	}
 	if !granted {
-		event.Old = 1
+		event.Aux = 1
 	}
 	n.record(event)
 	switch now := n.voters.Vote(n.ballot); {

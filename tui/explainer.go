@@ -59,13 +59,13 @@ func (x *explainer) why() {
 	e, selected := &explanation{}, a.display.selection
 	switch flight := a.display.message(); {
 	case flight != nil:
-		subject, e.checklist = explain.OfMessage(instant.View, flight.Message), voteChecklist(instant.View, flight)
+		subject, e.checklist = explain.MessageSituation(instant.View, flight.Message), voteChecklist(instant.View, flight)
 	case selected.Kind == view.Entry:
 		e.checklist = commitChecklist(instant.View, selected.Member, selected.Index)
 	case selected.Member != raft.None && subject.Event == 0 && (!a.opt.Buttons || subject.Kind == explain.Leading):
 		// A recent event takes precedence over the selected member. With buttons, members are selected in order to act on
 		// them, so any situation other than a stable leader takes precedence as well.
-		subject = explain.OfMember(instant.View, selected.Member)
+		subject = explain.MemberSituation(instant.View, selected.Member)
 	}
 	x.open(e, instant, subject)
 }

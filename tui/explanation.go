@@ -44,7 +44,7 @@ func (e *explanation) session() *session.Session {
 // explain sets the subject and computes its explanation and causal chain.
 func (e *explanation) explain(at explain.Instant, subject explain.Situation) {
 	e.instant = at
-	e.why = explain.Why(&e.instant, &subject)
+	e.why = explain.Explain(&e.instant, &subject)
 	e.causes = causalChain(e.session(), e.event())
 }
 
@@ -72,7 +72,7 @@ func (e *explanation) followCause() error {
 	}
 	if err = clone.Seek(e.why.Cause); err == nil {
 		v := clone.View()
-		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true, Change: e.why.Blamed}
+		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true, Change: e.why.CauseChange}
 		e.explain(at, explain.AfterEvent(&at))
 		e.rewound, e.stall, e.checklist = true, nil, nil
 	}
@@ -139,11 +139,11 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 	case e.stall != nil:
 		text, _ := i18n.Explain(l, &e.why)
 		reason, remedy := e.stall.Explain(l, &e.instant)
-		text.Text, text.Because = e.stall.Describe(l), cmp.Or(reason, text.Text)
+		text.Text, text.Reason = e.stall.Describe(l), cmp.Or(reason, text.Text)
 		return text, []i18n.EvidenceLine{{Text: remedy}}
 	case e.checklist != nil:
 		verdict, lines := e.checklist(l)
-		return i18n.Narration{Headline: i18n.Text("screen.why").In(l), Because: verdict}, lines
+		return i18n.Narration{Headline: i18n.Text("screen.why").In(l), Reason: verdict}, lines
 	case !a.opt.SimpleWording || a.UserSession() == nil:
 		return names.Explain(l, &e.why)
 	}
@@ -159,8 +159,8 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 // decorate adds the explanation to the screen's input.
 func (e *explanation) decorate(in *screen.Input) {
 	text, lines := e.narrate(in.Lang)
-	reason := text.Because
-	if text.Because = ""; !e.rewound {
+	reason := text.Reason
+	if text.Reason = ""; !e.rewound {
 		text.Text, reason = reason, ""
 	}
 	in.Instant, in.Causes = e.instant, e.causes
@@ -175,7 +175,7 @@ func (e *explanation) decorate(in *screen.Input) {
 func (e *explanation) ScreenText(_ *dialog.Stack, s *dialog.Screen) (p screentext.Page) {
 	text, lines := e.narrate(s.Lang)
 	if e.rewound {
-		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Strong, Text: text.Because})
+		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Strong, Text: text.Reason})
 	}
 	for _, l := range lines {
 		line := screentext.Line{Text: strings.TrimPrefix(l.Name+": "+l.Text, ": ")}

@@ -67,7 +67,7 @@ func (s *user) readsExplanation() *user {
 	e := s.m.explainer.current()
 	text, lines := e.narrate(s.m.look.lang)
 	if !e.rewound {
-		s.reads(text.Because)
+		s.reads(text.Reason)
 	}
 	s.text()
 	in := s.m.twin.focusedPanel().in

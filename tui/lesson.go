@@ -153,7 +153,7 @@ func (l *lessonMode) afterMove() {
 	l.goalMet = v.Met
 	if a.clock.running && l.runEnd > 0 && a.session.Now() > l.runEnd {
 		a.clock.running, l.runEnd = false, 0
-		deadEnd, err := l.player.DeadEnd()
+		deadEnd, err := l.player.IsDeadEnd()
 		if a.notices.report(err); deadEnd {
 			a.notices.info(a.look.t("lesson-page.wrong-way"))
 		}

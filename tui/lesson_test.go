@@ -292,7 +292,7 @@ func TestLessonChoosesTheView(t *testing.T) {
 // answer presses the letter of an option: the wrong one if the robot errs.
 func (r robot) answer(q *lessons.Question) {
 	for i, o := range q.Options {
-		if o.Right != r.errs {
+		if o.Correct != r.errs {
 			r.press(string(rune('a' + i)))
 			return
 		}

@@ -143,7 +143,7 @@ func (k lessonActions) typeAnswer(digit string) {
 
 func (k lessonActions) answer(text string) { k.apply(k.player.Answer(text)) }
 
-func (k lessonActions) showSolution() { k.apply(k.player.ShowMe()) }
+func (k lessonActions) showSolution() { k.apply(k.player.ShowSolution()) }
 
 // apply saves the progress, plays back the effects of a lesson action and reports its error, if any.
 func (k lessonActions) apply(err error) {

@@ -12,7 +12,7 @@ import (
 // TestOutcomeFitsOneRow checks every outcome of a booking at 80 columns.
 func TestOutcomeFitsOneRow(t *testing.T) {
 	const room = 80 - 2
-	m := explain.Situation{Client: 3, Who: 1, N: 2, Quorum: 3, Value: explain.Value{Key: "seat12", Value: "carl"}}
+	m := explain.Situation{Client: 3, Member: 1, N: 2, Quorum: 3, Value: explain.Value{Key: "seat12", Value: "carl"}}
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		all := []string{i18n.Text("notice.cluster-is-yours")[l], i18n.Text("notice.broken-is-yours")[l]}
 		for _, fate := range i18n.Keys("outcome.*") {

@@ -290,7 +290,7 @@ func (s *user) says() string {
 		out += " | help"
 	case *explanation:
 		text, _ := d.narrate(i18n.English)
-		out += " | why: " + text.Because
+		out += " | why: " + text.Reason
 	}
 	if name := m.display.main.Current(); name != cue.Cluster {
 		out += " | " + name + " view"

@@ -85,7 +85,7 @@ func (s stepper) headline() headline {
 	instant := s.app.display.input().Instant
 	instant.Paused = true
 	now := explain.AfterEvent(&instant)
-	return headline{now.Kind, now.Who, now.Value}
+	return headline{now.Kind, now.Member, now.Value}
 }
 
 // finishBackgroundWork advances to the end of pending applies or, if there are none, of the next backend commits. It is

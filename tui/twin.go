@@ -119,7 +119,7 @@ func (t *twinController) afterMove() {
 	}
 	lostBefore := t.comparison.Lost.Kind != explain.Nothing
 	if t.comparison = t.run.Compare(); t.comparison.Lost.Kind != explain.Nothing && !lostBefore {
-		a.clock.running, t.rightFocused = false, t.comparison.InRight
+		a.clock.running, t.rightFocused = false, t.comparison.LostInSecond
 	}
 }
 

@@ -23,7 +23,7 @@ func TestTwinsTellWhatIsLost(t *testing.T) {
 			}
 			s.m.notices.clear()
 			c := &s.m.twin.comparison
-			if !c.InRight || !s.m.twin.rightFocused {
+			if !c.LostInSecond || !s.m.twin.rightFocused {
 				t.Fatalf("the right run has not lost the write:\n%s", s.text())
 			}
 			s.reads(i18n.LostOnSide(lang, &c.Lost, true), i18n.Divergence(lang, c))

@@ -54,7 +54,7 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 	case a.driver.captioned():
 		write(colors.Strong, a.driver.caption())
 	case c.Lost.Kind != explain.Nothing:
-		write(colors.Fault.Solid, i18n.LostOnSide(a.look.lang, &c.Lost, c.InRight))
+		write(colors.Fault.Solid, i18n.LostOnSide(a.look.lang, &c.Lost, c.LostInSecond))
 		write(colors.Dim, divergence)
 	case c.Divergence.Kind != explain.Nothing:
 		write(colors.Strong, divergence)
@@ -67,7 +67,8 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 // drawName draws the name of one side, which states how that run differs, followed by an optional headline.
 func (t *twinController) drawName(r frame.Rect, side int, focused bool, headline string) {
 	a, d := t.app, t.run.Difference()
-	names := i18n.Sides(a.look.lang, d.Change, d.CommandSummary(), a.session.View().Config, t.run.Right().View().Config)
+	names := i18n.RunLabels(a.look.lang, d.Change, d.CommandSummary(), a.session.View().Config,
+		t.run.Right().View().Config)
 	hue, text := a.look.theme.Colors.Neutral, names[side]
 	if t.violated()[side] {
 		hue, text = a.look.theme.Colors.Fault, string(a.look.theme.Glyph.No)+" "+text

@@ -104,7 +104,7 @@ func (h *Hub) Open(o Options) ID {
 		w.startRev, w.earlyProgress = current+1, o.EarlyProgress
 	}
 	w.minRev = w.startRev
-	if w.minRev > current && h.config.Rules.FutureFiresEarly {
+	if w.minRev > current && h.config.Rules.IgnoreFutureStartRev {
 		w.minRev = current + 1
 	}
 	if w.minRev <= current && !h.config.Rules.JoinWithoutCatchUp {

@@ -14,7 +14,7 @@ type Rules struct {
 	// watchers remain synced after a snapshot is applied
 	RestoreAsSynced bool `rule:"watch-restore-resyncs" source:"etcd watchableStore.Restore; issue 15271"`
 	// a watcher that starts at a future revision receives earlier events
-	FutureFiresEarly bool `rule:"watch-future-waits" source:"etcd issue 20221"`
+	IgnoreFutureStartRev bool `rule:"watch-future-waits" source:"etcd issue 20221"`
 	// the events of one revision may be split across responses
 	SplitRevisions bool `rule:"watch-whole-revisions" source:"etcd watchBatch"`
 	// a revision becomes readable before watchers are notified of it

@@ -39,8 +39,8 @@ type Op struct {
 	Request
 	Via           raft.ID // member to which the request was sent
 	State         OpState
-	Called        clock.Time
-	Returned      clock.Time
+	CallTime      clock.Time
+	ReturnTime    clock.Time
 	CallEvent     uint64 // ID of the event that started the operation
 	ReturnEvent   uint64 // ID of the event that ended it, or 0 while it is pending
 	Rev           int64  // revision in the response header; for a watch, in the latest response
@@ -61,7 +61,7 @@ type Op struct {
 	LeaseRead     bool             // whether the leader served the read from its lease, without a quorum check
 	Result
 
-	After     OpID       // operation that must end before this one is sent, or 0
+	DependsOn OpID       // operation that must end before this one is sent, or 0
 	Parent    OpID       // lock or election of which this is a step, or 0
 	Contender *Contender // progress of a lock, election or observer
 

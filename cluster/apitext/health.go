@@ -30,5 +30,5 @@ func Health(o *api.Op) string {
 	if why := HealthError(o); why != "" {
 		return "is unhealthy: failed to commit proposal: " + why
 	}
-	return fmt.Sprintf("is healthy: successfully committed proposal: took = %v", o.Returned-o.Called)
+	return fmt.Sprintf("is healthy: successfully committed proposal: took = %v", o.ReturnTime-o.CallTime)
 }

@@ -52,7 +52,7 @@ func Summary(o *api.Op) string {
 	case *api.EndpointHealth:
 		return api.MemberName(o.Via) + " " + Health(o)
 	case *api.Defrag:
-		return fmt.Sprintf("Finished defragmenting etcd member[%s]. took %v", api.MemberName(o.Via), o.Returned-o.Called)
+		return fmt.Sprintf("Finished defragmenting etcd member[%s]. took %v", api.MemberName(o.Via), o.ReturnTime-o.CallTime)
 	}
 	return ""
 }

@@ -105,7 +105,7 @@ func (c *Clients) request(op *api.Op, by uint64) api.OpID {
 	cl := c.Client(op.Client())
 	cl.endpoint = c.choose(cl, op.Caller.Via)
 	c.register(op, cl)
-	if op.After == 0 {
+	if op.DependsOn == 0 {
 		c.send(op, by)
 	}
 	return op.ID

@@ -53,8 +53,9 @@ func NewClients(w Env, cfg *config.Config) *Clients {
 	return &Clients{env: w, Config: cfg, owner: new(int)}
 }
 
-// Fresh returns an empty set of clients for a new cluster in the same Env. Operation IDs continue, so they stay unique.
-func (c *Clients) Fresh(cfg *config.Config) *Clients {
+// NewEmpty returns an empty set of clients for a new cluster in the same Env. Operation IDs continue, so they stay
+// unique.
+func (c *Clients) NewEmpty(cfg *config.Config) *Clients {
 	n := NewClients(c.env, cfg)
 	n.lastOp = c.lastOp
 	return n

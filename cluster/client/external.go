@@ -116,7 +116,7 @@ func (c *Clients) ApplyExternal(action string, which []api.RPC, e *event.Event) 
 func (c *Clients) cancelExternal(i int) {
 	c.Client(c.Ops[i].Client()).Pending--
 	c.Update(i, func(o *api.Op) {
-		o.State, o.Returned, o.Err, o.LatestBatches = api.OpFailed, c.env.Now(), errGone, nil
+		o.State, o.ReturnTime, o.Err, o.LatestBatches = api.OpFailed, c.env.Now(), errGone, nil
 		switch {
 		case o.Mode() == api.Streaming:
 			o.State, o.Err = api.OpDone, ""

@@ -42,7 +42,7 @@ func (c *Clients) KeepAliveDue(it *event.ScheduledEvent, e *event.Event) bool {
 		cl.Pending--
 		e.Note.Code = event.KeepAliveExpired
 		c.stepDone(
-			c.Update(i, func(o *api.Op) { o.Returned, o.State, o.Err = c.env.Now(), api.OpFailed, errLeaseGone }),
+			c.Update(i, func(o *api.Op) { o.ReturnTime, o.State, o.Err = c.env.Now(), api.OpFailed, errLeaseGone }),
 			e,
 		)
 		return true
@@ -66,7 +66,7 @@ func (c *Clients) renewed(it *event.ScheduledEvent, i int, e *event.Event) bool 
 		e.Err = errLeaseGone
 		c.Client(o.Client()).Pending--
 		c.stepDone(c.Update(i, func(o *api.Op) {
-			o.Returned, o.State, o.Err, o.Result, o.Rev = c.env.Now(), api.OpFailed, errLeaseGone, r.Result, r.Rev
+			o.ReturnTime, o.State, o.Err, o.Result, o.Rev = c.env.Now(), api.OpFailed, errLeaseGone, r.Result, r.Rev
 		}), e)
 		return true
 	}

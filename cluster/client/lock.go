@@ -95,7 +95,7 @@ func (c *Clients) onGranted(i int, step *api.Op, e *event.Event) {
 	key := fmt.Sprintf("%s/%x", o.LockName(), int64(id))
 	renewal := c.sendStep(o.ID, api.StepKeepAlive, &api.LeaseKeepAlive{LeaseRef: api.LeaseRef{ID: id}}, e)
 	put, get := &mvcc.PutOp{Key: []byte(key), Value: []byte(o.Contender.Value)}, &mvcc.RangeOp{Key: []byte(key)}
-	if c.Config.On(config.RuleKeyHasLease) {
+	if c.Config.On(config.RuleSessionKeyLease) {
 		put.Lease = int64(id)
 	}
 	txn := &api.Txn{TxnRequest: mvcc.TxnRequest{
@@ -178,7 +178,7 @@ func (c *Clients) onPredecessorFound(i int, step *api.Op, e *event.Event) {
 			l.State, l.Predecessor, l.WatchOp = api.LockWaiting, predecessor, awaited
 		})
 		c.recordTransition(i, e, config.RuleLockPredecessor, event.LockBlocked, predecessor)
-	case o.Kind() == opcode.ClientLock && c.Config.On(config.RuleReadOwnKey):
+	case o.Kind() == opcode.ClientLock && c.Config.On(config.RuleLockVerifyKey):
 		c.updateContender(i, func(l *api.Contender) { l.State = api.LockVerifying })
 		c.sendStep(o.ID, api.StepVerifyKey, &api.Get{RangeOp: mvcc.RangeOp{Key: []byte(o.Contender.Key)}}, e)
 	default:
@@ -205,19 +205,19 @@ func (c *Clients) onVerified(i int, step *api.Op, e *event.Event) {
 		c.abandon(i, step.Err, e)
 	case len(step.KVs) == 0:
 		c.failContender(i, errSessionExpired, e)
-		e.Lock.Rule = config.RuleReadOwnKey
+		e.Lock.Rule = config.RuleLockVerifyKey
 	default:
-		c.acquired(i, config.RuleReadOwnKey, e)
+		c.acquired(i, config.RuleLockVerifyKey, e)
 	}
 }
 
 // acquired records that the client now believes that it holds the lock or leadership.
 func (c *Clients) acquired(i int, rule string, e *event.Event) {
 	l := c.updateContender(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockHeld, "" })
-	o := c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Rev = api.OpDone, c.env.Now(), e.ClientResult().Rev })
+	o := c.Update(i, func(o *api.Op) { o.State, o.ReturnTime, o.Rev = api.OpDone, c.env.Now(), e.ClientResult().Rev })
 	c.Client(o.Client()).Pending--
 	c.recordTransition(i, e, rule, event.LockAcquired, "")
-	if l.SessionExpired && c.Config.On(config.RuleSessionEnds) {
+	if l.SessionExpired && c.Config.On(config.RuleSessionExpiry) {
 		c.loseLock(i, sessionError(o), e)
 	}
 }

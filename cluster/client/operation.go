@@ -40,7 +40,7 @@ func (c *Clients) requestEach(a *control.ClientAction, e *event.Event) {
 		by.Via = id
 		op := api.Op{Request: api.Request{Caller: &by, Body: a.Body}}
 		if i > 0 && op.Kind() != opcode.ClientEndpointHealth {
-			op.After = e.Op
+			op.DependsOn = e.Op
 		}
 		e.Op = c.request(&op, e.ID)
 	}
@@ -49,8 +49,8 @@ func (c *Clients) requestEach(a *control.ClientAction, e *event.Event) {
 
 // sendNext sends the operation, if any, that was waiting for ended.
 func (c *Clients) sendNext(ended api.OpID, by uint64) {
-	if o, i := c.Op(ended + 1); o != nil && o.After == ended && o.State == api.OpPending {
-		c.send(c.Update(i, func(o *api.Op) { o.Called = c.env.Now() }), by)
+	if o, i := c.Op(ended + 1); o != nil && o.DependsOn == ended && o.State == api.OpPending {
+		c.send(c.Update(i, func(o *api.Op) { o.CallTime = c.env.Now() }), by)
 	}
 }
 
@@ -58,7 +58,7 @@ func (c *Clients) sendNext(ended api.OpID, by uint64) {
 func (c *Clients) register(op *api.Op, cl *client) {
 	cl.Pending++
 	c.lastOp++
-	op.ID, op.Via, op.Called, op.CallEvent = c.lastOp, cl.endpoint, c.env.Now(), c.env.Event()
+	op.ID, op.Via, op.CallTime, op.CallEvent = c.lastOp, cl.endpoint, c.env.Now(), c.env.Event()
 	switch b := op.Body.(type) {
 	case api.LeaseResolver:
 		find := c.lease

@@ -50,7 +50,7 @@ func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool 
 	e.Err = r.Err
 	c.Client(o.Client()).Pending--
 	done := c.Update(i, func(o *api.Op) {
-		o.Returned, o.Rev, o.KVs, o.Count, o.Prev, o.Err = c.env.Now(), r.Rev, r.KVs, r.Count, r.Prev, r.Err
+		o.ReturnTime, o.Rev, o.KVs, o.Count, o.Prev, o.Err = c.env.Now(), r.Rev, r.KVs, r.Count, r.Prev, r.Err
 		o.Members = r.Members
 		o.LeaseRead = r.LeaseRead
 		before := o.Alarms
@@ -99,7 +99,7 @@ func (c *Clients) fail(i int, reason string, e *event.Event) {
 	c.Client(c.Ops[i].Client()).Pending--
 	done := c.Update(
 		i,
-		func(o *api.Op) { o.State, o.Returned, o.Err, o.Password = api.OpFailed, c.env.Now(), reason, "" },
+		func(o *api.Op) { o.State, o.ReturnTime, o.Err, o.Password = api.OpFailed, c.env.Now(), reason, "" },
 	)
 	c.stepDone(done, e)
 }

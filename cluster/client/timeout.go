@@ -15,7 +15,7 @@ func (c *Clients) ClientTimeout(it *event.ScheduledEvent, e *event.Event) bool {
 	reason := c.env.TimeoutError(o)
 	c.Client(o.Client()).Pending--
 	done := c.Update(i, func(o *api.Op) {
-		o.Returned, o.Err, o.State = c.env.Now(), reason, api.OpUnknown
+		o.ReturnTime, o.Err, o.State = c.env.Now(), reason, api.OpUnknown
 		if !o.Mutates() || o.Login {
 			o.State = api.OpFailed
 		}
@@ -36,5 +36,5 @@ func (c *Clients) cancel(id api.OpID) {
 		c.updateContender(i, func(l *api.Contender) { l.State = api.LockReleased })
 	}
 	c.Client(o.Client()).Pending--
-	c.Update(i, func(o *api.Op) { o.State, o.Returned = api.OpDone, c.env.Now() })
+	c.Update(i, func(o *api.Op) { o.State, o.ReturnTime = api.OpDone, c.env.Now() })
 }

@@ -16,11 +16,11 @@ func (c *Clients) sessionExpired(i int, e *event.Event) {
 	c.updateContender(i, func(l *api.Contender) { l.SessionExpired = true })
 	switch {
 	case !o.HoldsLock():
-		c.recordTransition(i, e, config.RuleSessionEnds, event.LockSessionExpired, "")
-	case c.Config.On(config.RuleSessionEnds):
+		c.recordTransition(i, e, config.RuleSessionExpiry, event.LockSessionExpired, "")
+	case c.Config.On(config.RuleSessionExpiry):
 		c.loseLock(i, sessionError(o), e)
 	default:
-		c.recordTransition(i, e, config.RuleSessionEnds, event.LockHeldAfterExpiry, "")
+		c.recordTransition(i, e, config.RuleSessionExpiry, event.LockHeldAfterExpiry, "")
 	}
 }
 
@@ -37,7 +37,7 @@ func sessionError(o *api.Op) string {
 func (c *Clients) failContender(i int, reason string, e *event.Event) {
 	o := c.Ops[i]
 	l := c.updateContender(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockFailed, "" })
-	c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Err = api.OpFailed, c.env.Now(), reason })
+	c.Update(i, func(o *api.Op) { o.State, o.ReturnTime, o.Err = api.OpFailed, c.env.Now(), reason })
 	c.Client(o.Client()).Pending--
 	c.cancel(l.KeepAliveOp)
 	c.cancel(l.WatchOp)
@@ -61,7 +61,7 @@ func (c *Clients) loseLock(i int, reason string, e *event.Event) {
 	l := c.updateContender(i, func(l *api.Contender) { l.State = api.LockLost })
 	c.Update(i, func(o *api.Op) { o.Err = reason })
 	c.cancel(l.KeepAliveOp)
-	c.recordTransition(i, e, config.RuleSessionEnds, event.LockLost, reason)
+	c.recordTransition(i, e, config.RuleSessionExpiry, event.LockLost, reason)
 }
 
 // Release unlocks or resigns: it deletes the contender's key, which unblocks the next contender, and then revokes the
@@ -69,7 +69,7 @@ func (c *Clients) loseLock(i int, reason string, e *event.Event) {
 func (c *Clients) Release(tag string, e *event.Event) {
 	o, i := c.contender(tag)
 	if o.State == api.OpPending {
-		o = c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Err = api.OpFailed, c.env.Now(), errGivenUp })
+		o = c.Update(i, func(o *api.Op) { o.State, o.ReturnTime, o.Err = api.OpFailed, c.env.Now(), errGivenUp })
 		c.Client(o.Client()).Pending--
 	}
 	c.cancel(o.Contender.WatchOp)
@@ -103,7 +103,7 @@ func (c *Clients) onRevoked(i int, _ *api.Op, e *event.Event) {
 func (c *Clients) Proclaim(tag string, value []byte, e *event.Event) {
 	o, _ := c.contender(tag)
 	put := &mvcc.PutOp{Key: []byte(o.Contender.Key), Value: value}
-	if c.Config.On(config.RuleKeyHasLease) {
+	if c.Config.On(config.RuleSessionKeyLease) {
 		put.Lease = int64(o.Contender.Lease)
 	}
 	txn := api.TxnIfOwner(o.Contender, mvcc.Op{Put: put})

@@ -60,8 +60,9 @@ func (c *Clients) pace(tag string, slow bool, e *event.Event) {
 	c.env.FlushWatches(o.Via, e)
 }
 
-// Slow reports whether a watch's client has stopped reading or is paused, so that events fill the watcher's buffer.
-func (c *Clients) Slow(op api.OpID) bool {
+// IsSlowWatcher reports whether a watch's client has stopped reading or is paused, so that events fill the watcher's
+// buffer.
+func (c *Clients) IsSlowWatcher(op api.OpID) bool {
 	o, _ := c.Op(op)
 	return o != nil && (o.Slow || c.pausedClient(o) != nil)
 }
@@ -146,7 +147,7 @@ func (c *Clients) receive(o *api.Op, b *watch.Response) {
 		o.NextRev = max(o.NextRev, b.Revision+1) // a progress notification
 	}
 	if b.CompactRevision != 0 {
-		o.State, o.Err, o.Returned = api.OpFailed, apierr.ErrCompacted, c.env.Now()
+		o.State, o.Err, o.ReturnTime = api.OpFailed, apierr.ErrCompacted, c.env.Now()
 		o.Compacted = b.CompactRevision
 	}
 }

@@ -19,8 +19,8 @@ func (l LocalClock) At(now Time) Time {
 	return l.Base + (now-l.From)*Time(l.Rate)/NominalRate
 }
 
-// When returns the earliest simulation time at which the clock reaches local. ok is false if it never does.
-func (l LocalClock) When(local Time) (at Time, ok bool) {
+// SimTime returns the earliest simulation time at which the clock reaches local. ok is false if it never does.
+func (l LocalClock) SimTime(local Time) (at Time, ok bool) {
 	switch {
 	case local <= l.Base:
 		return l.From, true
@@ -34,7 +34,7 @@ func (l LocalClock) When(local Time) (at Time, ok bool) {
 // NextTick returns the next simulation time at which the local time is a multiple of interval. ok is false if the clock
 // is stopped.
 func (l LocalClock) NextTick(now, interval Time) (at Time, ok bool) {
-	return l.When((l.At(now)/interval + 1) * interval)
+	return l.SimTime((l.At(now)/interval + 1) * interval)
 }
 
 // SetRate changes the rate from now on, without changing the current local time.

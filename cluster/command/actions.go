@@ -149,7 +149,7 @@ func (p *lineParser) runUntil() *Call {
 	source, col := p.lex.Rest()
 	c := &Call{Action: RunUntil}
 	if rest, ok := strings.CutSuffix(source, "anyway"); ok && strings.TrimRightFunc(rest, shellwords.IsSpace) != rest {
-		source, c.Anyway = strings.TrimRightFunc(rest, shellwords.IsSpace), true
+		source, c.AllowTimeout = strings.TrimRightFunc(rest, shellwords.IsSpace), true
 	}
 	end := col + len([]rune(source))
 	source, limit := cutMax(source)

@@ -58,16 +58,16 @@ const (
 // The parser does not know the tick length. A duration given in ticks is therefore stored in N (for RunFor, RunUntil
 // and Goto) or in the cluster action's Ticks, with Duration 0, until Resolve is called.
 type Call struct {
-	Spec       *Spec
-	Text       string           // canonical text, which parses to the same call
-	Command    *control.Command // nil for a session action
-	Action     Action
-	N          int
-	Duration   clock.Time
-	Name       string
-	Until      *predicate.Predicate
-	Anyway     bool        // for RunUntil: reaching the limit is not an error
-	Difference *Difference // for Twin and Recreate
+	Spec         *Spec
+	Text         string           // canonical text, which parses to the same call
+	Command      *control.Command // nil for a session action
+	Action       Action
+	N            int
+	Duration     clock.Time
+	Name         string
+	Until        *predicate.Predicate
+	AllowTimeout bool        // for RunUntil: reaching the limit is not an error
+	Difference   *Difference // for Twin and Recreate
 
 	Message locale.String   // caption, note or question
 	Answers []locale.String // choices for Ask

@@ -135,7 +135,7 @@ func parseWait(p *lineParser) *Call {
 	c := &Call{Action: Wait}
 	var ticks int
 	if c.Duration, ticks = p.durationOf(w); ticks > 0 || c.Duration > maxWait*clock.Second {
-		p.fail(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: w.Text, N: 0, Of: maxWait})
+		p.fail(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: w.Text, N: 0, Limit: maxWait})
 	}
 	return c
 }

@@ -189,16 +189,16 @@ func addTraffic(t testing.TB, v *state.View) {
 		{Request: request(1, "w", put), State: api.OpUnknown},
 		{
 			Request: request(2, "w", put),
-			State:   api.OpDone, Called: 100_000, Returned: 250_000, Rev: 3,
+			State:   api.OpDone, CallTime: 100_000, ReturnTime: 250_000, Rev: 3,
 		},
 		{
 			Request: request(3, "g", get),
 			State:   api.OpDone, KVs: []mvcc.KeyValue{{Value: []byte("2")}}, Count: 1,
 		},
 		{
-			Request: request(4, "p", put),
-			State:   api.OpPending,
-			Called:  400_000,
+			Request:  request(4, "p", put),
+			State:    api.OpPending,
+			CallTime: 400_000,
 		},
 		{Request: request(5, "u", put), State: api.OpUnknown},
 		{

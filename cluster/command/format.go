@@ -70,7 +70,7 @@ func actionWords(c *Call) []string {
 		if c.Duration != 0 || c.N != 0 {
 			words = append(words, "max", clock.FormatSpan(c.Duration, c.N))
 		}
-		if c.Anyway {
+		if c.AllowTimeout {
 			words = append(words, "anyway")
 		}
 		return words

@@ -228,7 +228,7 @@ func (p *lineParser) number(lo, hi int64) int64 {
 func (p *lineParser) numberIn(w shellwords.Word, text string, lo, hi int64) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < lo || n > hi {
-		p.fail(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, N: lo, Of: hi})
+		p.fail(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, N: lo, Limit: hi})
 		return 0
 	}
 	return n

@@ -127,7 +127,7 @@ func (s *sceneParser) value(w shellwords.Word, v control.InitialEntry, text stri
 	if !found {
 		*all = slices.Insert(*all, i, v)
 	} else if (*all)[i] != v {
-		s.fail(w, &errdefs.CommandError{Reason: errdefs.ConflictingEntry, N: int64(v.Index), Of: int64(v.Term)})
+		s.fail(w, &errdefs.CommandError{Reason: errdefs.ConflictingEntry, N: int64(v.Index), Limit: int64(v.Term)})
 	}
 }
 

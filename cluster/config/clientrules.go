@@ -7,10 +7,10 @@ const (
 
 	RuleLockOrder       = "lock-order-by-create-revision"
 	RuleLockPredecessor = "lock-waits-for-predecessor"
-	RuleReadOwnKey      = "lock-reads-own-key-again"
+	RuleLockVerifyKey   = "lock-reads-own-key-again"
 	RuleLockFencing     = "lock-fencing"
-	RuleKeyHasLease     = "session-key-has-lease"
-	RuleSessionEnds     = "session-ends-with-lease"
+	RuleSessionKeyLease = "session-key-has-lease"
+	RuleSessionExpiry   = "session-ends-with-lease"
 )
 
 // ClientRules lists the rules of etcd's client library and its concurrency package.
@@ -19,8 +19,8 @@ var ClientRules = []Rule{
 	{Name: RuleNoBlindRetry, Source: "etcd clientv3 isSafeRetryMutableRPC"},
 	{Name: RuleLockOrder, Source: "etcd concurrency Mutex.tryAcquire, waitDeletes"},
 	{Name: RuleLockPredecessor, Source: "etcd concurrency waitDeletes"},
-	{Name: RuleReadOwnKey, Source: "etcd concurrency Mutex.Lock; Jepsen etcd 3.4.3"},
+	{Name: RuleLockVerifyKey, Source: "etcd concurrency Mutex.Lock; Jepsen etcd 3.4.3"},
 	{Name: RuleLockFencing, Source: "etcd concurrency Mutex.IsOwner; Kleppmann, How to do distributed locking"},
-	{Name: RuleKeyHasLease, Source: "etcd concurrency Mutex.tryAcquire, Election.Campaign"},
-	{Name: RuleSessionEnds, Source: "etcd concurrency Session.Done; etcdctl lock, elect"},
+	{Name: RuleSessionKeyLease, Source: "etcd concurrency Mutex.tryAcquire, Election.Campaign"},
+	{Name: RuleSessionExpiry, Source: "etcd concurrency Session.Done; etcdctl lock, elect"},
 }

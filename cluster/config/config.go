@@ -185,7 +185,9 @@ func (t Timing) validate() error {
 	} {
 		if f.is < f.least {
 			problems = append(problems, fmt.Errorf("%s: %w", f.name,
-				&errdefs.CommandError{Reason: errdefs.BadNumber, Text: strconv.FormatInt(f.is, 10), N: f.least, Of: math.MaxInt64}))
+				&errdefs.CommandError{
+					Reason: errdefs.BadNumber, Text: strconv.FormatInt(f.is, 10), N: f.least, Limit: math.MaxInt64,
+				}))
 		}
 	}
 	return errors.Join(problems...)
@@ -193,5 +195,5 @@ func (t Timing) validate() error {
 
 // SizeError returns the error for an unsupported cluster size n.
 func SizeError(n int) error {
-	return &errdefs.CommandError{Reason: errdefs.BadSize, N: int64(n), Of: MaxNodes}
+	return &errdefs.CommandError{Reason: errdefs.BadSize, N: int64(n), Limit: MaxNodes}
 }

@@ -6,8 +6,8 @@ import "slices"
 // the commit index last, and leaves lock fencing to applications.
 var notInEtcd = []string{"apply-after-fsync", RuleLockFencing, "wal-commit-before-config"}
 
-// FollowedByEtcd reports whether etcd, started with the flags in c, follows the rule.
-func (c *Config) FollowedByEtcd(rule string) bool {
+// EnabledInEtcd reports whether etcd, started with the flags in c, follows the rule.
+func (c *Config) EnabledInEtcd(rule string) bool {
 	if rule == "lease-checkpoint-kept" || rule == "lease-checkpoint-saved" {
 		return c.Flags.LeaseCheckpoint
 	}
@@ -17,7 +17,7 @@ func (c *Config) FollowedByEtcd(rule string) bool {
 // DisabledEtcdRules returns the disabled rules that etcd follows.
 func (c *Config) DisabledEtcdRules() (rules []string) {
 	for _, rule := range c.Off {
-		if c.FollowedByEtcd(rule) {
+		if c.EnabledInEtcd(rule) {
 			rules = append(rules, rule)
 		}
 	}

@@ -6,9 +6,9 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// OffInPaper lists the etcd rules that are not in Figure 2 of the Raft paper. Some appear in later sections of the
+// RulesNotInPaper lists the etcd rules that are not in Figure 2 of the Raft paper. Some appear in later sections of the
 // paper.
-var OffInPaper = []string{"checkquorum", "lost-election", "noop", "prevote", "vote-lease"}
+var RulesNotInPaper = []string{"checkquorum", "lost-election", "noop", "prevote", "vote-lease"}
 
 // presets lists the rule presets, each with the rules that it disables.
 var presets = []struct {
@@ -16,7 +16,7 @@ var presets = []struct {
 	off  []string
 }{
 	{ProfileEtcd, nil},
-	{profilePaper, OffInPaper},
+	{profilePaper, RulesNotInPaper},
 }
 
 // PresetNames returns the sorted names of the rule presets.

@@ -16,14 +16,14 @@ import (
 
 // Names of Raft and lease rules that are also needed outside the packages that implement them.
 const (
-	RuleMajority      = "majority"
-	RulePreVote       = "prevote"
-	RuleLogCheck      = "log-check-on-vote"
-	RuleLastTermFirst = "last-term-first"
-	RuleNoop          = "noop"
-	RuleReadIndex     = "read-index"
-	RuleReadOpens     = "read-opens-round"
-	RuleLeaseByLeader = "lease-only-leader-expires"
+	RuleMajority              = "majority"
+	RulePreVote               = "prevote"
+	RuleLogCheck              = "log-check-on-vote"
+	RuleCompareLastTerm       = "last-term-first"
+	RuleNoop                  = "noop"
+	RuleReadIndex             = "read-index"
+	RuleReadIndexNewRound     = "read-opens-round"
+	RuleLeaderOnlyLeaseExpiry = "lease-only-leader-expires"
 )
 
 // Rule is a safety or liveness mechanism that can be disabled to demonstrate its purpose.

@@ -23,8 +23,8 @@ func TestRules(t *testing.T) {
 		fields[set] = r.Name
 	}
 	for _, name := range append([]string{
-		config.RuleMajority, config.RulePreVote, config.RuleLogCheck, config.RuleLastTermFirst, config.RuleNoop,
-		config.RuleReadIndex, config.RuleReadOpens, config.RuleLeaseByLeader,
+		config.RuleMajority, config.RulePreVote, config.RuleLogCheck, config.RuleCompareLastTerm, config.RuleNoop,
+		config.RuleReadIndex, config.RuleReadIndexNewRound, config.RuleLeaderOnlyLeaseExpiry,
 	}, config.LivenessRules...) {
 		if !names[name] {
 			t.Errorf("rule %q does not exist", name)

@@ -2,11 +2,11 @@ package config
 
 // Names of the server rules.
 const (
-	RuleStrictReconfig  = "strict-reconfig"
-	RuleLearnerReady    = "learner-ready"
-	RuleRemovedStaysOut = "removed-stays-out"
-	RuleWipedStaysOut   = "wiped-stays-out"
-	RuleClusterID       = "cluster-id"
+	RuleStrictReconfig      = "strict-reconfig"
+	RuleLearnerReady        = "learner-ready"
+	RuleRejectRemovedMember = "removed-stays-out"
+	RuleRejectWipedMember   = "wiped-stays-out"
+	RuleClusterID           = "cluster-id"
 
 	RuleMemberListLinearizable = "member-list-linearizable"
 	RuleWatchRequiresLeader    = "watch-requires-leader"
@@ -16,8 +16,8 @@ const (
 var ServerRules = []Rule{
 	{Name: RuleStrictReconfig, Source: "etcd --strict-reconfig-check"},
 	{Name: RuleLearnerReady, Source: "etcd readyPercentThreshold"},
-	{Name: RuleRemovedStaysOut, Source: "etcd rafthttp, 410 Gone"},
-	{Name: RuleWipedStaysOut, Source: "etcd isMemberBootstrapped; raft issue 349"},
+	{Name: RuleRejectRemovedMember, Source: "etcd rafthttp, 410 Gone"},
+	{Name: RuleRejectWipedMember, Source: "etcd isMemberBootstrapped; raft issue 349"},
 	{Name: RuleClusterID, Source: "etcd rafthttp, 412 Precondition Failed"},
 	{Name: RuleMemberListLinearizable, Source: "etcd MemberListRequest.linearizable"},
 	{Name: RuleWatchRequiresLeader, Source: "etcd v3rpc monitorLeader; clientv3.WithRequireLeader"},

@@ -15,18 +15,18 @@ import (
 
 // CommandError describes why a command was rejected. Only the fields that its Reason needs are set.
 type CommandError struct {
-	Reason     Reason
-	Member     raft.ID
-	Client     int
-	N, Of      int64 // a number and, if there is one, the limit or term it relates to
-	Duration   clock.Time
-	Text       string   // offending argument
-	Noun       Noun     // kind of name that Text should have been
-	Detail     string   // underlying error, such as one from etcd or the file system
-	State      string   // state of a lock or election, such as "waiting"
-	Known      []string // valid alternatives to Text
-	Suggestion string   // element of Known that is closest to Text
-	Hint       string   // correct usage, such as "put KEY VALUE"
+	Reason       Reason
+	Member       raft.ID
+	Client       int
+	N, Limit     int64 // a number and, if there is one, the limit or term it relates to
+	Duration     clock.Time
+	Text         string   // offending argument
+	Noun         Noun     // kind of name that Text should have been
+	Detail       string   // underlying error, such as one from etcd or the file system
+	State        string   // state of a lock or election, such as "waiting"
+	Alternatives []string // valid alternatives to Text
+	Suggestion   string   // element of Known that is closest to Text
+	Hint         string   // correct usage, such as "put KEY VALUE"
 
 	Line   int // 1-based line in multi-line input, or 0
 	Column int // 1-based column in runes, or 0 if unknown
@@ -38,9 +38,9 @@ func (e *CommandError) Error() string {
 	template := cmp.Or(messages[e.Reason], "command rejected: "+string(e.Reason))
 	text := strings.NewReplacer(
 		"{member}", fmt.Sprintf("n%d", uint64(e.Member)), "{client}", "c"+strconv.Itoa(e.Client),
-		"{n}", strconv.FormatInt(e.N, 10), "{of}", strconv.FormatInt(e.Of, 10), "{duration}", e.Duration.Short(),
+		"{n}", strconv.FormatInt(e.N, 10), "{of}", strconv.FormatInt(e.Limit, 10), "{duration}", e.Duration.Short(),
 		"{text}", fmt.Sprintf("%.60q", e.Text), "{hint}", fmt.Sprintf("%.60q", e.Hint),
-		"{noun}", string(e.Noun), "{known}", fmt.Sprintf("%.60q", e.Known),
+		"{noun}", string(e.Noun), "{known}", fmt.Sprintf("%.60q", e.Alternatives),
 	).Replace(template)
 	switch {
 	case e.Line > 0 && e.Column > 0:
@@ -70,7 +70,9 @@ func AtColumn(column int, e *CommandError) *CommandError {
 
 // NoSuch returns an Unknown error for a name that is not in known, with the closest match as its suggestion.
 func NoSuch(noun Noun, name string, known []string) *CommandError {
-	return &CommandError{Reason: Unknown, Noun: noun, Text: name, Known: known, Suggestion: suggest.Word(name, known)}
+	return &CommandError{
+		Reason: Unknown, Noun: noun, Text: name, Alternatives: known, Suggestion: suggest.Word(name, known),
+	}
 }
 
 // NoSuchSeeDocs is like NoSuch, but refers to a documentation page if there are too many valid names to list.
@@ -78,12 +80,12 @@ func NoSuchSeeDocs(noun Noun, name string, known []string, page string) *Command
 	const maxListed = 40
 	e := NoSuch(noun, name, known)
 	if len(known) > maxListed {
-		e.Known, e.Hint = nil, page
+		e.Alternatives, e.Hint = nil, page
 	}
 	return e
 }
 
 // TooLongError returns the error for a text that is longer than limit bytes.
 func TooLongError(text string, limit int) *CommandError {
-	return &CommandError{Reason: TooLong, N: int64(len(text)), Of: int64(limit)}
+	return &CommandError{Reason: TooLong, N: int64(len(text)), Limit: int64(limit)}
 }

@@ -85,7 +85,7 @@ func took(o *api.Op) string {
 	if apitext.EtcdctlError(o) == apierr.ErrDeadlineExceeded {
 		return "5.0s"
 	}
-	return fmt.Sprint(o.Returned - o.Called)
+	return fmt.Sprint(o.ReturnTime - o.CallTime)
 }
 
 // outcome prints the error of a failed operation, or the per-member result of a defragmentation.

@@ -16,7 +16,7 @@ func (e *Event) ChainHash(before uint64) uint64 {
 	for i := range e.Trace {
 		f := &e.Trace[i]
 		h.Uint(uint64(f.Kind) | uint64(f.Peer)<<8 | uint64(f.Term)<<16)
-		h.Uint(uint64(f.Index) ^ f.Old<<32 ^ uint64(f.N)<<56)
+		h.Uint(uint64(f.Index) ^ f.Aux<<32 ^ uint64(f.N)<<56)
 	}
 	for _, m := range e.Sent {
 		h.Message(m)

@@ -69,7 +69,7 @@ var traceLevels = [...]struct {
 
 // traceLevel returns the level of a trace event. A commit is less important on a follower, which merely learns of it.
 func traceLevel(f *raft.TraceEvent) Level {
-	if f.Kind == raft.TraceCommit && f.Of == 0 {
+	if f.Kind == raft.TraceCommit && f.Total == 0 {
 		return LevelProtocol
 	}
 	return traceLevels[f.Kind].level

@@ -103,9 +103,9 @@ var ErrorRules = map[string]string{
 	apierr.ErrNotEnoughStartedMembers.Error(): config.RuleStrictReconfig,
 	apierr.ErrUnhealthy.Error():               config.RuleStrictReconfig,
 	apierr.ErrLearnerNotReady.Error():         config.RuleLearnerReady,
-	apierr.ErrMemberRemoved.Error():           config.RuleRemovedStaysOut,
+	apierr.ErrMemberRemoved.Error():           config.RuleRejectRemovedMember,
 	apierr.ErrTooManyRequests.Error():         config.RuleBackpressure,
-	apierr.Message(apierr.ErrNoSpace):         config.RuleQuotaByAlarm,
+	apierr.Message(apierr.ErrNoSpace):         config.RuleQuotaAlarm,
 	apierr.ErrClusterIDMismatch:               config.RuleClusterID,
 	apierr.ErrConnReset:                       config.RuleNoBlindRetry,
 	apierr.ErrNotOwner:                        config.RuleLockFencing,
@@ -116,8 +116,8 @@ var ErrorRules = map[string]string{
 
 // noteRules maps note codes to the rules that cause them.
 var noteRules = map[NoteCode]string{
-	RevokeSkipped:         config.RuleRevokeByLeader,
-	ConfirmingLeadership:  config.RuleRevokeByLeader,
+	RevokeSkipped:         config.RuleLeaderOnlyLeaseRevoke,
+	ConfirmingLeadership:  config.RuleLeaderOnlyLeaseRevoke,
 	WatcherUnsynced:       "watch-progress-synced",
 	IndexAlreadyCommitted: config.RuleIndexInTransaction,
 	IndexAheadOfData:      config.RuleIndexInTransaction,
@@ -136,7 +136,7 @@ func (e *Event) errorRule() *config.Rule {
 	case e.Kind == Apply && permissionErrors[e.Err]:
 		name = config.RuleAuthAtApply
 	case apierr.IsAlreadyBootstrapped(e.Err):
-		name = config.RuleWipedStaysOut
+		name = config.RuleRejectWipedMember
 	case name == "":
 		return nil
 	}

@@ -16,7 +16,7 @@ type Task struct {
 	Response   *api.Response
 	Generation uint64 // distinguishes a rescheduled task from the one it supersedes
 	Late       bool   // for Tick: it became due while the member was persisting a Ready
-	Arrived    bool   // for PeerReport: the message was delivered
+	Delivered  bool   // for PeerReport: the message was delivered
 	Cause      uint64
 }
 

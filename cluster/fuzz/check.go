@@ -137,7 +137,7 @@ func (t *checker) scanEvents(after uint64, before *state.View) {
 	for id := after + 1; id <= t.Pos(); id++ {
 		e := t.Event(id)
 		if e.At < t.now {
-			t.fail("time", invariant.Violation{Kind: invariant.TimeRegressed, Other: id})
+			t.fail("time", invariant.Violation{Kind: invariant.TimeRegressed, Conflict: id})
 		}
 		t.now = e.At
 		for i := range e.Changes {
@@ -158,7 +158,7 @@ func (t *checker) checkReplay(dir string) {
 	end := t.position()
 	for _, m := range []position{t.middle, end} {
 		if err := t.Seek(m.pos); m.events != 0 && (err != nil || t.position() != m) {
-			t.fail("seek", invariant.Violation{Kind: invariant.SeekMismatch, Other: m.pos})
+			t.fail("seek", invariant.Violation{Kind: invariant.SeekMismatch, Conflict: m.pos})
 			return
 		}
 	}

@@ -112,7 +112,7 @@ func (p *player) lastTaggedOp() *api.Op {
 	return nil
 }
 
-func latencyMillis(o *api.Op) int64 { return int64((o.Returned - o.Called) / clock.Millisecond) }
+func latencyMillis(o *api.Op) int64 { return int64((o.ReturnTime - o.CallTime) / clock.Millisecond) }
 
 // timeToLeader returns the milliseconds until a leader was elected, or Never.
 func (p *player) timeToLeader() int64 {

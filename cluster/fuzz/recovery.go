@@ -56,7 +56,7 @@ func (t *checker) wait() (events uint64) {
 func (t *checker) checkIdle() {
 	const much = 200 // allows for a periodic corruption check in one of the intervals
 	if first, then := t.wait(), t.wait(); !t.halted() && then > 2*first+much {
-		t.fail("ends", invariant.Violation{Kind: invariant.IdleLoadGrew, N: int(first), Of: int(then)})
+		t.fail("ends", invariant.Violation{Kind: invariant.IdleLoadGrew, N: int(first), Total: int(then)})
 	}
 }
 
@@ -164,7 +164,7 @@ func (t *checker) checkConverged(lead *state.MemberView, index raft.Index) *inva
 			return &invariant.Violation{Kind: invariant.MemberStuckDown, Member: m.ID, Text: m.DownReason}
 		case m.Raft.Applied < index:
 			return &invariant.Violation{
-				Kind: invariant.MemberStuckLagging, Member: m.ID, Index: m.Raft.Applied, Other: uint64(index),
+				Kind: invariant.MemberStuckLagging, Member: m.ID, Index: m.Raft.Applied, Conflict: uint64(index),
 			}
 		case m.Raft.Applied == lead.Raft.Applied && m.Store.Digest != lead.Store.Digest:
 			return &invariant.Violation{Kind: invariant.NoConvergence, Member: m.ID, Peer: lead.ID}

@@ -29,7 +29,7 @@ func (f *Server) handleRewrite() error {
 	if !f.rewrite.pending {
 		return nil
 	}
-	revision, err := f.s.RestoreAbove()
+	revision, err := f.s.RestoreWithRevisionBump()
 	if errors.Is(err, errdefs.MemberDown) { // all members are down; retry once one is up
 		return nil
 	}

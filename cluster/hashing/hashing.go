@@ -96,8 +96,8 @@ func (h *Hasher) Raft(v raft.View) {
 // Op adds a client operation to the hash.
 func (h *Hasher) Op(o *api.Op) {
 	h.Uint(uint64(o.ID) | uint64(o.Kind())<<32 | uint64(o.State)<<40 | uint64(o.Via)<<48)
-	h.Uint(uint64(o.Called))
-	h.Uint(uint64(o.Returned))
+	h.Uint(uint64(o.CallTime))
+	h.Uint(uint64(o.ReturnTime))
 	h.Uint(uint64(o.Rev))
 	h.Uint(uint64(o.Count) ^ uint64(len(o.Received))<<32)
 	h.Uint(uint64(len(o.Members)))

@@ -154,7 +154,7 @@ func arguments(call reflect.Type, o *api.Op, r any) []reflect.Value {
 			one.Field(0).SetString(strings.TrimPrefix(api.ClientURL(uint64(o.Via)), "http://"))
 			if o.Kind() == opcode.ClientEndpointHealth {
 				one.Field(1).SetBool(apitext.HealthError(o) == "")
-				one.Field(2).SetString(fmt.Sprint(o.Returned - o.Called))
+				one.Field(2).SetString(fmt.Sprint(o.ReturnTime - o.CallTime))
 			} else {
 				one.Field(1).Set(reflect.ValueOf(r).Convert(one.Field(1).Type()))
 			}

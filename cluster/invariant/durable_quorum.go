@@ -31,6 +31,6 @@ func (c *Checker) checkDurableQuorum(i raft.Index, leader *raft.View) {
 		}
 	}
 	if c.member(c.e.Member).firstViolation(CommitNotDurable, few) {
-		c.violate(CommitNotDurable, Violation{Index: i, N: copies, Of: of})
+		c.violate(CommitNotDurable, Violation{Index: i, N: copies, Total: of})
 	}
 }

@@ -119,7 +119,7 @@ func (f *forger) store(id, leader raft.ID, term raft.Term, from, to raft.Index) 
 }
 
 func (f *forger) commit(id raft.ID, term raft.Term, index raft.Index, of int) {
-	f.trace(id, raft.TraceEvent{Kind: raft.TraceCommit, Term: term, Index: index, N: of, Of: of})
+	f.trace(id, raft.TraceEvent{Kind: raft.TraceCommit, Term: term, Index: index, N: of, Total: of})
 }
 
 func (f *forger) apply(id raft.ID, term raft.Term, index raft.Index, rev int64, changes int) {
@@ -137,8 +137,8 @@ func (f *forger) respond(body api.Body, called, returned clock.Time, rev int64) 
 	op := &api.Op{
 		Request:     api.Request{ID: api.OpID(len(f.view.Ops) + 1), Caller: &api.Caller{}, Body: body},
 		State:       api.OpDone,
-		Called:      called,
-		Returned:    returned,
+		CallTime:    called,
+		ReturnTime:  returned,
 		CallEvent:   uint64(called),
 		ReturnEvent: uint64(returned),
 		Rev:         rev,
@@ -210,12 +210,12 @@ var forgeries = []struct {
 		f.trace(1, raft.TraceEvent{Kind: raft.TraceElected, Term: 2})
 	}},
 	{"a leader that cuts its log", []string{"leader_append_only", "commit_monotonic"}, func(f *forger) {
-		f.trace(1, raft.TraceEvent{Kind: raft.TraceTruncated, Index: 0, Old: 1})
+		f.trace(1, raft.TraceEvent{Kind: raft.TraceTruncated, Index: 0, Aux: 1})
 	}},
 	{"a follower that cuts its tail", nil, func(f *forger) {
 		f.log(2, 1, 1)
 		f.store(2, 1, 1, 2, 2)
-		f.trace(2, raft.TraceEvent{Kind: raft.TraceTruncated, Index: 1, Old: 2})
+		f.trace(2, raft.TraceEvent{Kind: raft.TraceTruncated, Index: 1, Aux: 2})
 	}},
 	{"a leader that appends over its log", []string{"leader_append_only"}, func(f *forger) { f.propose(1, 1, 1) }},
 	{"logs that differ below an entry", []string{"log_matching"}, func(f *forger) {

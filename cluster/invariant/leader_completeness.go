@@ -67,7 +67,7 @@ func (c *Checker) holds(log *raft.View, i raft.Index) bool {
 // committed checks a change of m's commit index.
 func (c *Checker) committed(m *member, f *raft.TraceEvent) {
 	c.checkCommitMonotonic(m, f)
-	if f.Of == 0 {
+	if f.Total == 0 {
 		return
 	}
 	log := c.raft(c.e.Member)

@@ -65,7 +65,7 @@ func (c *Checker) recordTTL() {
 	if op == nil || op.Lease == nil || op.Lease.TTL <= 0 {
 		return
 	}
-	from := op.Called
+	from := op.CallTime
 	switch op.Body.(type) {
 	case *api.LeaseKeepAlive:
 		t := &c.view().Config.Timing
@@ -143,7 +143,7 @@ func (c *Checker) checkPromote(v *state.MemberView) {
 		if g := c.lease(int64(l.ID)); g.left > 0 && l.Remaining > g.left+grace {
 			c.violate(
 				LeaseExtended,
-				Violation{Member: v.ID, Text: leaseName(int64(l.ID)), N: int(l.Remaining), Of: int(g.left)},
+				Violation{Member: v.ID, Text: leaseName(int64(l.ID)), N: int(l.Remaining), Total: int(g.left)},
 			)
 		}
 	}

@@ -21,7 +21,7 @@ func (c *Checker) checkRealTime(op *api.Op) {
 	case op.CreatedRevision() && op.Rev <= acked:
 		c.violate(RevisionReused, Violation{Client: op.Client(), Rev: op.Rev})
 	case op.Rev < acked:
-		c.violate(StaleRead, Violation{Client: op.Client(), Rev: op.Rev, Other: uint64(acked)})
+		c.violate(StaleRead, Violation{Client: op.Client(), Rev: op.Rev, Conflict: uint64(acked)})
 	}
 }
 

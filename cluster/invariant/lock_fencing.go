@@ -60,7 +60,7 @@ func (c *Checker) checkFencing() {
 	case applied.Rev <= g.rev:
 	case w.token < g.token:
 		c.violate(StaleLockWrite, Violation{
-			Client: c.operation(w.op).Client(), Text: w.lock, N: int(w.token), Of: int(g.token),
+			Client: c.operation(w.op).Client(), Text: w.lock, N: int(w.token), Total: int(g.token),
 		})
 		g.rev = applied.Rev
 	default:

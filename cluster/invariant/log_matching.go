@@ -48,7 +48,7 @@ func (c *Checker) chain(log *raft.View, lo, hi raft.Index) {
 	for i := max(lo, log.First); i <= hi; i++ {
 		e, ok := log.Entry(i)
 		if !ok {
-			c.violate(LogTooShort, Violation{Member: log.ID, Index: i, Other: uint64(log.Last)})
+			c.violate(LogTooShort, Violation{Member: log.ID, Index: i, Conflict: uint64(log.Last)})
 			return
 		}
 		before, ok := c.before(log, i)

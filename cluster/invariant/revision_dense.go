@@ -19,7 +19,7 @@ func (c *Checker) checkRevisionDense(now *version) {
 		want++
 	}
 	if now.rev != want {
-		c.violate(WrongRevision, Violation{Index: c.e.Applied().Index, Rev: now.rev, Other: uint64(want)})
+		c.violate(WrongRevision, Violation{Index: c.e.Applied().Index, Rev: now.rev, Conflict: uint64(want)})
 	}
 }
 

@@ -15,7 +15,7 @@ func (c *Checker) recoveredState(v *state.MemberView) {
 	case keys:
 		if others := c.commits.get(v.Store.ConsistentIndex).rev; others != v.Store.Revision {
 			c.violate(WrongRevision, Violation{
-				Member: v.ID, Index: index, Rev: v.Store.Revision, Other: uint64(others),
+				Member: v.ID, Index: index, Rev: v.Store.Revision, Conflict: uint64(others),
 			})
 		}
 		c.violate(BackendKeysDiverged, Violation{Member: v.ID, Index: index})

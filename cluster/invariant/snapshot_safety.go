@@ -5,7 +5,7 @@ import "etcdscope/raft"
 // installed checks a member that replaces its log with a snapshot.
 func (c *Checker) installed(m *member, f *raft.TraceEvent) {
 	if f.Index <= m.commit {
-		c.violate(SnapshotTooOld, Violation{Index: f.Index, Other: uint64(m.commit)})
+		c.violate(SnapshotTooOld, Violation{Index: f.Index, Conflict: uint64(m.commit)})
 	}
 	if m.leading != 0 {
 		c.violate(LeaderInstalledSnapshot, Violation{})
@@ -22,7 +22,7 @@ func (c *Checker) checkSnapshotBackend() {
 	case k.term != snapshot.Term:
 		c.violate(SnapshotTermMismatch, Violation{Index: snapshot.Index})
 	case k.rev != 0 && k.find(func(v *version) bool { return v.rev == snapshot.Rev }) == nil:
-		c.violate(SnapshotRevisionMismatch, Violation{Rev: snapshot.Rev, Other: uint64(k.rev)})
+		c.violate(SnapshotRevisionMismatch, Violation{Rev: snapshot.Rev, Conflict: uint64(k.rev)})
 	}
 	c.member(e.Member).applied = snapshot.Index
 	v := c.view().Members[e.Member-1]

@@ -4,11 +4,11 @@ package invariant
 func (c *Checker) checkApply() {
 	applied, m := c.e.Applied(), c.member(c.e.Member)
 	if applied.Index != m.applied+1 {
-		c.violate(AppliedOutOfOrder, Violation{Index: applied.Index, Other: uint64(m.applied)})
+		c.violate(AppliedOutOfOrder, Violation{Index: applied.Index, Conflict: uint64(m.applied)})
 	}
 	m.applied = applied.Index
 	if applied.Index > m.commit {
-		c.violate(AppliedBeyondCommit, Violation{Index: applied.Index, Other: uint64(m.commit)})
+		c.violate(AppliedBeyondCommit, Violation{Index: applied.Index, Conflict: uint64(m.commit)})
 	}
 	switch k := c.commits.get(uint64(applied.Index)); {
 	case c.commits.evicted(uint64(applied.Index)):

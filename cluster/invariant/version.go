@@ -99,7 +99,7 @@ func (c *Checker) checkEffect(m *member) {
 // reportDivergence reports that an entry left two members in different states.
 func (c *Checker) reportDivergence(other, now *version) {
 	if now.rev != other.rev {
-		c.violate(WrongRevision, Violation{Index: c.e.Applied().Index, Rev: now.rev, Other: uint64(other.rev)})
+		c.violate(WrongRevision, Violation{Index: c.e.Applied().Index, Rev: now.rev, Conflict: uint64(other.rev)})
 	}
 	switch {
 	case now.state != other.state:

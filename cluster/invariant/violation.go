@@ -12,16 +12,16 @@ type Violation struct {
 	Kind  ViolationKind
 	Event uint64
 
-	Member raft.ID
-	Peer   raft.ID
-	Client int
-	Term   raft.Term
-	Index  raft.Index
-	Rev    int64
-	Other  uint64 // the conflicting ID, term, index or revision; see ViolationKind
-	N, Of  int
-	Text   string          // a key, lock name, lease ID or error message
-	Trace  raft.TraceEvent // for RaftAssertionFailed, the TraceViolation event
+	Member   raft.ID
+	Peer     raft.ID
+	Client   int
+	Term     raft.Term
+	Index    raft.Index
+	Rev      int64
+	Conflict uint64 // the conflicting ID, term, index or revision; see ViolationKind
+	N, Total int
+	Text     string          // a key, lock name, lease ID or error message
+	Trace    raft.TraceEvent // for RaftAssertionFailed, the TraceViolation event
 }
 
 // IsDivergence reports whether members that applied the same entries now have different keys.
@@ -33,51 +33,51 @@ type ViolationKind uint8
 // The kinds of violation, grouped by invariant. The comments refer to the fields of Violation.
 const (
 	TwoLeaders           ViolationKind = iota // Member and Peer both won Term
-	DoubleVote                                // Member voted for Other and then for Peer in Term
-	ElectedWithoutQuorum                      // the winner had only N votes among Of voters
+	DoubleVote                                // Member voted for Conflict and then for Peer in Term
+	ElectedWithoutQuorum                      // the winner had only N votes among Total voters
 
 	LeaderTruncated         // a leader removed the entries after Index
-	LeaderLogGap            // a leader appended Index to a log that ends at Other
+	LeaderLogGap            // a leader appended Index to a log that ends at Conflict
 	LeaderAcceptedEntries   // a leader accepted entries from Peer
 	LeaderInstalledSnapshot // a leader installed a snapshot
 
-	LogTooShort             // Index is missing from a log that ends at Other
+	LogTooShort             // Index is missing from a log that ends at Conflict
 	LogMismatch             // two logs have the same term at Index but differ up to there
 	LeaderMissingEntry      // a new leader lacks the committed entry Index
 	LaterLeaderMissingEntry // Index was committed, but Peer won the later Term without it
 
 	ConflictingCommit  // a different entry was already committed at Index
-	AppliedOutOfOrder  // Index was applied right after Other
+	AppliedOutOfOrder  // Index was applied right after Conflict
 	AppliedUncommitted // no leader has committed the applied entry Index
 	ConflictingApply   // the applied entry Index is not the committed one
 
-	CommitRegressed     // the commit index fell from Other to Index
-	CommitBeyondLog     // commit index Index exceeds last index Other
-	TruncatedCommitted  // the log was truncated to Index, below commit index Other
-	AppliedBeyondCommit // Index was applied while the commit index was Other
+	CommitRegressed     // the commit index fell from Conflict to Index
+	CommitBeyondLog     // commit index Index exceeds last index Conflict
+	TruncatedCommitted  // the log was truncated to Index, below commit index Conflict
+	AppliedBeyondCommit // Index was applied while the commit index was Conflict
 
-	CommitNotDurable    // Index was committed while durable on only N of Of voters
+	CommitNotDurable    // Index was committed while durable on only N of Total voters
 	VoteNotPersisted    // a vote was sent to Peer before it was persisted
 	EntriesNotPersisted // Index was acknowledged before it was persisted
-	EntriesLost         // the log was recovered up to Index but durable up to Other
+	EntriesLost         // the log was recovered up to Index but durable up to Conflict
 	RecoveredUnwritten  // the recovered entry Index was never written
-	TermLost            // Term was recovered, but term Other was durable
+	TermLost            // Term was recovered, but term Conflict was durable
 	VoteLost            // the durable vote for Peer was not recovered
 	RestartFailed       // a member with an intact disk failed to start with error Text
 	DiskErrorIgnored    // a member kept running after disk error Text
 
-	WrongRevision   // the revision is Rev instead of Other
+	WrongRevision   // the revision is Rev instead of Conflict
 	AckWithoutEntry // no entry created the revision acknowledged to Client
 	AckedWriteLost  // leader Member lacks the acknowledged entry Index
-	StaleRead       // Client got Rev after a response with revision Other
+	StaleRead       // Client got Rev after a response with revision Conflict
 	RevisionReused  // Client's write got Rev, which existed before the request
 	StaleMemberList // a member list sent to Client has the removed member Peer
 
 	WrongReadValue    // Client read a version of key Text that was not current at Rev
-	DuplicateWrite    // entries Other and Index both executed one request
+	DuplicateWrite    // entries Conflict and Index both executed one request
 	UnauthorizedWrite // Client wrote key Text without permission
 
-	WatchOutOfOrder      // a watch delivered Rev after Other
+	WatchOutOfOrder      // a watch delivered Rev after Conflict
 	WatchDuplicate       // a watch delivered key Text twice at Rev
 	WatchMissedEvent     // a watch skipped the change of key Text at Rev
 	WatchPartialRevision // a watch delivered only part of revision Rev
@@ -90,13 +90,13 @@ const (
 
 	LeaseExpiredEarly // lease Text expired before its TTL had elapsed
 	KeyOutlivesLease  // key Text exists although its lease is gone
-	LeaseExtended     // lease Text has N seconds left after a checkpoint of Of
+	LeaseExtended     // lease Text has N seconds left after a checkpoint of Total
 
 	RaftAssertionFailed // package raft detected a contradiction; see Trace
 
-	SnapshotTooOld           // snapshot Index is not above commit index Other
+	SnapshotTooOld           // snapshot Index is not above commit index Conflict
 	SnapshotTermMismatch     // the snapshot's term is not that of the committed entry Index
-	SnapshotRevisionMismatch // the snapshot has revision Rev instead of Other
+	SnapshotRevisionMismatch // the snapshot has revision Rev instead of Conflict
 
 	BadEnterJoint           // the outgoing voters are not the previous voters
 	BadLeaveJoint           // the final voters are not the joint incoming voters
@@ -104,7 +104,7 @@ const (
 	CampaignWithPendingConf // a member campaigned before applying conf change Index
 	OverlappingConfChange   // a leader proposed a conf change before applying the one at Index
 
-	StaleLockWrite // lock Text: a write with token N followed one with token Of
+	StaleLockWrite // lock Text: a write with token N followed one with token Total
 
 	Panicked // a panic with message Text; reported by package session
 
@@ -113,13 +113,13 @@ const (
 	NoLeader           // no leader long after the last fault
 	WritesStalled      // no write succeeds long after the last fault; Text is the error
 	MemberStuckDown    // Member stays down with error Text
-	MemberStuckLagging // Member stays at Index instead of reaching Other
+	MemberStuckLagging // Member stays at Index instead of reaching Conflict
 	NoConvergence      // the keys of Member and Peer never converge
 	EventLimitExceeded // command Text takes more than N events
-	IdleLoadGrew       // an idle cluster goes from N to Of events per interval
+	IdleLoadGrew       // an idle cluster goes from N to Total events per interval
 	RunTimedOut        // a run takes more than N seconds
-	TimeRegressed      // event Other is earlier than its predecessor
-	SeekMismatch       // seeking to event Other gives a different state
+	TimeRegressed      // event Conflict is earlier than its predecessor
+	SeekMismatch       // seeking to event Conflict gives a different state
 	SaveFailed         // saving fails with error Text
 	LoadFailed         // loading fails with error Text
 	LoadMismatch       // the loaded session ends in a different state

@@ -22,7 +22,7 @@ func (c *Checker) checkVote(msg *transport.Message) {
 		m.votes = append(m.votes, vote{msg.Term, msg.To})
 	case msg.To:
 	default:
-		c.violate(DoubleVote, Violation{Term: msg.Term, Peer: msg.To, Other: uint64(to)})
+		c.violate(DoubleVote, Violation{Term: msg.Term, Peer: msg.To, Conflict: uint64(to)})
 	}
 }
 
@@ -30,7 +30,7 @@ func (c *Checker) checkVote(msg *transport.Message) {
 // persisting its own vote may safely vote for another.
 func (c *Checker) voteForSelf(m *member, term raft.Term) {
 	if to := m.votedFor(term); to != raft.None && to != c.e.Member {
-		c.violate(DoubleVote, Violation{Term: term, Peer: c.e.Member, Other: uint64(to)})
+		c.violate(DoubleVote, Violation{Term: term, Peer: c.e.Member, Conflict: uint64(to)})
 		return
 	}
 	m.votes = append(m.votes, vote{term, c.e.Member})

@@ -8,7 +8,7 @@ func (c *Checker) hasMajority(term raft.Term, conf *raft.ConfState) {
 	voted := func(id raft.ID) bool { return c.member(id).votedFor(term) == c.e.Member }
 	for _, voters := range voterSets(conf) {
 		if votes := count(voters, voted); votes <= len(voters)/2 {
-			c.violate(ElectedWithoutQuorum, Violation{Term: term, N: votes, Of: len(voters)})
+			c.violate(ElectedWithoutQuorum, Violation{Term: term, N: votes, Total: len(voters)})
 		}
 	}
 }

@@ -8,13 +8,13 @@ import (
 func (c *Checker) recovered(m *member, v *state.MemberView) {
 	d := &m.disk
 	if v.Raft.Last < d.durable {
-		c.violate(EntriesLost, Violation{Member: v.ID, Index: v.Raft.Last, Other: uint64(d.durable)})
+		c.violate(EntriesLost, Violation{Member: v.ID, Index: v.Raft.Last, Conflict: uint64(d.durable)})
 	}
 	if v.Raft.Last > d.most { // unsynced entries can survive a power loss, even overwritten ones
 		c.violate(RecoveredUnwritten, Violation{Member: v.ID, Index: v.Raft.Last})
 	}
 	if v.Raft.Term < d.term {
-		c.violate(TermLost, Violation{Member: v.ID, Term: v.Raft.Term, Other: uint64(d.term)})
+		c.violate(TermLost, Violation{Member: v.ID, Term: v.Raft.Term, Conflict: uint64(d.term)})
 	}
 	if v.Raft.Term == d.term && d.vote != 0 && v.Raft.Vote != d.vote {
 		c.violate(VoteLost, Violation{Member: v.ID, Peer: d.vote, Term: d.term})

@@ -43,7 +43,7 @@ func (c *Checker) checkWatchBatch() {
 	if acked.N > 0 {
 		fresh := op.Received[len(op.Received)-acked.N:]
 		if first := fresh[0].KV.ModRevision; first <= w.rev {
-			c.violate(WatchOutOfOrder, Violation{Client: op.Client(), Rev: first, Other: uint64(w.rev)})
+			c.violate(WatchOutOfOrder, Violation{Client: op.Client(), Rev: first, Conflict: uint64(w.rev)})
 		}
 		for i := 1; i < len(fresh); i++ {
 			c.checkWatchOrder(op, &fresh[i-1], &fresh[i])
@@ -58,7 +58,7 @@ func (c *Checker) checkWatchOrder(op *api.Op, a, b *mvcc.Event) {
 	switch {
 	case a.KV.ModRevision > b.KV.ModRevision:
 		c.violate(WatchOutOfOrder, Violation{
-			Client: op.Client(), Rev: b.KV.ModRevision, Other: uint64(a.KV.ModRevision),
+			Client: op.Client(), Rev: b.KV.ModRevision, Conflict: uint64(a.KV.ModRevision),
 		})
 	case a.KV.ModRevision == b.KV.ModRevision && bytes.Equal(a.KV.Key, b.KV.Key):
 		c.violate(WatchDuplicate, Violation{Client: op.Client(), Rev: b.KV.ModRevision, Text: string(b.KV.Key)})

@@ -16,7 +16,7 @@ func (c *Checker) checkWriteOnce() {
 	if *by == 0 {
 		*by = i
 	} else if op := c.operation(e.Op); op != nil {
-		c.violate(DuplicateWrite, Violation{Client: op.Client(), Index: applied.Index, Other: *by})
+		c.violate(DuplicateWrite, Violation{Client: op.Client(), Index: applied.Index, Conflict: *by})
 	}
 	c.checkPermission()
 }

@@ -10,8 +10,8 @@ import (
 // fall back to another language, whereas indexing does not.
 type String [NumLangs]string
 
-// Same returns a String that is text in every language.
-func Same(text string) String { return Build(func(Lang) string { return text }) }
+// Untranslated returns a String that is text in every language.
+func Untranslated(text string) String { return Build(func(Lang) string { return text }) }
 
 // Build returns the String whose translations are the results of translate.
 func Build(translate func(Lang) string) (s String) {

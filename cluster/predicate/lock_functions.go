@@ -10,28 +10,28 @@ import (
 	"etcdscope/mvcc"
 )
 
-// claimObject is the result of the claim function: a client's view of its lock or election attempt.
-type claimObject struct {
-	State    string `expr:"state"`
-	Key      string `expr:"key"`
-	Token    int    `expr:"token"`
-	Behind   string `expr:"behind"`
-	WaitsFor string `expr:"waits_for"`
-	Value    string `expr:"value"`
-	Client   int    `expr:"client"`
-	Over     bool   `expr:"over"`
-	Exists   bool   `expr:"exists"`
-	Requests int    `expr:"requests"`
+// contenderObject is the result of the claim function: a client's view of its lock or election attempt.
+type contenderObject struct {
+	State       string `expr:"state"`
+	Key         string `expr:"key"`
+	Token       int    `expr:"token"`
+	Predecessor string `expr:"behind"`
+	WaitsFor    string `expr:"waits_for"`
+	Value       string `expr:"value"`
+	Client      int    `expr:"client"`
+	Done        bool   `expr:"over"`
+	Exists      bool   `expr:"exists"`
+	Requests    int    `expr:"requests"`
 }
 
 // queueObject is the result of the lock and election functions.
 type queueObject struct {
-	Holder    int    `expr:"holder"`
-	Leader    int    `expr:"leader"` // alias of Holder, for elections
-	Token     int    `expr:"token"`
-	Value     string `expr:"value"`
-	Waiters   []int  `expr:"waiters"`
-	Believers []int  `expr:"believers"`
+	Holder          int    `expr:"holder"`
+	Leader          int    `expr:"leader"` // alias of Holder, for elections
+	Token           int    `expr:"token"`
+	Value           string `expr:"value"`
+	Waiters         []int  `expr:"waiters"`
+	PresumedHolders []int  `expr:"believers"`
 }
 
 const queueHelp = "according to the Raft leader's store: holder or leader (a client; 0 if none, -1 if " +
@@ -42,7 +42,7 @@ var claimFunctions = []Function{
 	{
 		Name:       "claim",
 		Params:     []param{TextArg},
-		result:     (*claimObject)(nil),
+		result:     (*contenderObject)(nil),
 		Example:    "claim(a).token < claim(b).token",
 		fieldWords: map[string][]string{"state": api.LockStateNames()},
 		Help: "The client's view of the lock, election or observer with this tag: state, key, token (create " +
@@ -99,11 +99,11 @@ func (s *evalContext) claim(tag string) *api.Op {
 	return nil
 }
 
-func (s *evalContext) claimOf(o *api.Op) *claimObject {
+func (s *evalContext) claimOf(o *api.Op) *contenderObject {
 	l := o.Contender
-	out := &claimObject{
-		State: l.State.String(), Key: l.Key, Token: int(l.Token), Behind: l.Predecessor, Value: l.Value,
-		Client: o.Client(), Over: l.SessionExpired, Requests: l.Requests,
+	out := &contenderObject{
+		State: l.State.String(), Key: l.Key, Token: int(l.Token), Predecessor: l.Predecessor, Value: l.Value,
+		Client: o.Client(), Done: l.SessionExpired, Requests: l.Requests,
 	}
 	if other := s.view.Predecessor(o); other != nil && other != o {
 		out.WaitsFor = other.Caller.Tag
@@ -121,7 +121,7 @@ func (s *evalContext) queue(name string) (any, error) {
 	if lead == nil || lead.Store == nil {
 		return nil, errMissing
 	}
-	out := &queueObject{Waiters: []int{}, Believers: []int{}}
+	out := &queueObject{Waiters: []int{}, PresumedHolders: []int{}}
 	for i, kv := range keysUnder(lead.Store, name+"/") {
 		if client := s.owner(kv.Key); i > 0 {
 			out.Waiters = append(out.Waiters, client)
@@ -131,7 +131,7 @@ func (s *evalContext) queue(name string) (any, error) {
 	}
 	for _, o := range s.view.Contenders() {
 		if o.HoldsLock() && o.LockName() == name {
-			out.Believers = append(out.Believers, o.Client())
+			out.PresumedHolders = append(out.PresumedHolders, o.Client())
 		}
 	}
 	return out, nil

@@ -174,11 +174,11 @@ var clientFunctions = []Function{
 }
 
 func (s *evalContext) response(op *api.Op) (any, error) {
-	until := op.Returned
+	until := op.ReturnTime
 	if op.State == api.OpPending {
 		until = s.view.At
 	}
-	took, err := s.ticks(int64(op.Called), int64(until))
+	took, err := s.ticks(int64(op.CallTime), int64(until))
 	if err != nil {
 		return nil, err
 	}

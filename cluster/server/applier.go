@@ -88,7 +88,7 @@ func (a *applierV3) apply(r *pb.InternalRaftRequest, id uint64, e *event.Event) 
 		}
 	}
 	fits := a.state.quotaAvailable(cost)
-	if !fits && !a.ruleOn(config.RuleQuotaByAlarm) {
+	if !fits && !a.ruleOn(config.RuleQuotaAlarm) {
 		return a.state.errorResponse(apierr.ErrNoSpace, e)
 	}
 	resp := a.dispatch(r, txn, id, e)

@@ -23,7 +23,7 @@ import (
 // as a separate cluster with its own token. An Origin is immutable.
 type Origin struct {
 	*control.Restore                       // the backup that the cluster is restored from, or nil
-	Scene            *control.InitialState // the members' predefined logs, or nil
+	InitialState     *control.InitialState // the members' predefined logs, or nil
 	EventID          uint64                // the event that created the cluster
 	Token            string                // --initial-cluster-token of a separate cluster, or empty
 	InitialMembers   []raft.ID             // --initial-cluster of that separate cluster
@@ -157,11 +157,11 @@ func (d *DataDir) writeInitialMembers() error {
 // writePredefinedLog writes the log that the Origin defines for this member, if any. A member that joins later or has
 // been wiped starts with an empty log.
 func (d *DataDir) writePredefinedLog(log *wal.WAL) error {
-	if d.origin == nil || d.origin.isSeparateCluster() || d.used || int(d.id) > len(d.origin.Scene.Members) {
+	if d.origin == nil || d.origin.isSeparateCluster() || d.used || int(d.id) > len(d.origin.InitialState.Members) {
 		return nil
 	}
 	var entries []raft.Entry
-	for _, x := range d.origin.Scene.Log(d.id) {
+	for _, x := range d.origin.InitialState.Log(d.id) {
 		entry := raft.Entry{Term: x.Term, Index: x.Index}
 		if x.Key != "" {
 			put := &pb.PutRequest{Key: []byte(x.Key), Value: []byte(x.Value)}
@@ -174,7 +174,7 @@ func (d *DataDir) writePredefinedLog(log *wal.WAL) error {
 		}
 		entries = append(entries, entry)
 	}
-	m := &d.origin.Scene.Members[d.id-1]
+	m := &d.origin.InitialState.Members[d.id-1]
 	if _, err := log.Save(&raft.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}, entries); err != nil {
 		return err
 	}

@@ -252,5 +252,5 @@ func (c *clusterServer) notifyRemoved(id raft.ID, cause uint64) {
 
 // rejectsPeer reports whether messages from id are ignored because that member has been removed.
 func (c *clusterServer) rejectsPeer(id raft.ID) bool {
-	return c.state.cluster.IsIDRemoved(id) && c.ruleOn(config.RuleRemovedStaysOut)
+	return c.state.cluster.IsIDRemoved(id) && c.ruleOn(config.RuleRejectRemovedMember)
 }

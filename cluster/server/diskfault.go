@@ -29,7 +29,7 @@ func (s *Server) ValidateDiskFault(spec *fault.DiskSpec) error {
 	kinds := []string{"wal", snapFiles, mvcc.DeviceFile} // valid even before such a file exists
 	if name == "" && spec.File != "" && !slices.Contains(kinds, spec.File) {
 		known := append(kinds, s.dir.disk.Names()...)
-		return &errdefs.CommandError{Reason: errdefs.NoSuchFile, Member: s.id, Text: spec.File, Known: known}
+		return &errdefs.CommandError{Reason: errdefs.NoSuchFile, Member: s.id, Text: spec.File, Alternatives: known}
 	}
 	if spec.Verb != fault.DiskFlip {
 		return nil
@@ -38,7 +38,7 @@ func (s *Server) ValidateDiskFault(spec *fault.DiskSpec) error {
 		return &errdefs.CommandError{Reason: errdefs.NothingToFlip, Member: s.id}
 	}
 	if spec.N >= size {
-		return &errdefs.CommandError{Reason: errdefs.OffsetBeyondEOF, Member: s.id, N: spec.N, Of: size, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.OffsetBeyondEOF, Member: s.id, N: spec.N, Limit: size, Text: name}
 	}
 	return nil
 }

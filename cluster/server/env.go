@@ -43,7 +43,7 @@ func (v *env) afterLocal(d clock.Time, task event.Task) clock.Time {
 	if d == 0 {
 		return 0
 	}
-	at, ok := v.clock.When(v.localNow() + d)
+	at, ok := v.clock.SimTime(v.localNow() + d)
 	if !ok {
 		return 0
 	}

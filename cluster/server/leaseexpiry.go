@@ -85,7 +85,7 @@ func (x *leaseExpirer) schedule(cause uint64) {
 		return
 	}
 	earliest, running := x.clock.NextTick(x.now(), leaseCheckInterval)
-	at, reachable := x.clock.When((clock.Time(next) + leaseCheckInterval - 1) / leaseCheckInterval * leaseCheckInterval)
+	at, reachable := x.clock.SimTime((clock.Time(next) + leaseCheckInterval - 1) / leaseCheckInterval * leaseCheckInterval)
 	if !running || !reachable {
 		return
 	}
@@ -111,7 +111,7 @@ func (x *leaseExpirer) check(e *event.Event) bool {
 	if len(checkpoints) > 0 {
 		x.proposer.proposeInternal(wire.LeaseCheckpointRequest(checkpoints))
 	}
-	if !x.ruleOn(config.RuleLeaseByLeader) {
+	if !x.ruleOn(config.RuleLeaderOnlyLeaseExpiry) {
 		x.local.revokeLocally(ids, e)
 		return true
 	}
@@ -154,7 +154,7 @@ func (x *leaseExpirer) revokeExpired(e *event.Event) bool {
 	case x.inbox.hasMessages():
 		x.scheduleRevoke(e.Causes[0])
 		return false
-	case x.ruleOn(config.RuleRevokeByLeader) && !x.ensureLeadership(e):
+	case x.ruleOn(config.RuleLeaderOnlyLeaseRevoke) && !x.ensureLeadership(e):
 		return true
 	}
 	for x.canPropose() {

@@ -308,7 +308,7 @@ func (r *raftNode) checkLostEntries(violation *raft.TraceEvent) {
 	if violation.Rule.ID == ruleCommitWithinLog && r.config.Profile == config.ProfileEtcd {
 		r.panicMsg = fmt.Sprintf(
 			"tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, or lost?",
-			violation.Index, violation.Old,
+			violation.Index, violation.Aux,
 		)
 	}
 }

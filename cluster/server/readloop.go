@@ -76,7 +76,7 @@ func (l *readLoop) enqueue(req *api.Request, e *event.Event) {
 	if !l.raft.hasLeader() {
 		e.Note.Code = event.WaitingForLeader
 	}
-	joins := l.round.id != 0 && !l.ruleOn(config.RuleReadOpens)
+	joins := l.round.id != 0 && !l.ruleOn(config.RuleReadIndexNewRound)
 	l.pending = append(l.pending, pendingRead{Request: req, inRound: joins})
 	l.startRound()
 	l.raft.processReady(e)

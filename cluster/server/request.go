@@ -120,7 +120,7 @@ func (s *Server) serveLocal(req *api.Request, e *event.Event) {
 // itself are returned at once, even if there is no leader. submit implements proposalHandler.
 func (s *Server) submit(p proposal, e *event.Event) {
 	req := p.Request
-	if req.IsProposal() && !s.state.quotaAvailable(wire.RequestCost(req)) && s.ruleOn(config.RuleQuotaByAlarm) {
+	if req.IsProposal() && !s.state.quotaAvailable(wire.RequestCost(req)) && s.ruleOn(config.RuleQuotaAlarm) {
 		if s.proposer.waitForLeader(p, e) { // the alarm is a proposal too
 			return
 		}

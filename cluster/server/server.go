@@ -163,7 +163,7 @@ func (s *Server) run(task *event.Task, e *event.Event) (happened bool, err error
 	case event.Handle:
 		return s.raft.step(e), nil
 	case event.PeerReport:
-		s.raft.reportDelivery(task.Msg, task.Arrived, e)
+		s.raft.reportDelivery(task.Msg, task.Delivered, e)
 	case event.DeferredCommand:
 		s.Campaign(e)
 	case event.WALWrite:
@@ -294,14 +294,14 @@ func (s *Server) rescheduleDeferred() {
 	s.deferred = nil
 }
 
-// Expects reports whether a task that was scheduled by the given incarnation should still be passed to Do.
-func (s *Server) Expects(task *event.Task, incarnation uint32) bool {
+// IsTaskValid reports whether a task that was scheduled by the given incarnation should still be passed to Do.
+func (s *Server) IsTaskValid(task *event.Task, incarnation uint32) bool {
 	if task.Kind == event.RestoreStep {
 		return s.restore.running && s.restore.startedBy == task.Generation
 	}
 	return s.up && s.incarnation == incarnation
 }
 
-// Defers reports whether Do would currently make no progress on task, because the server is paused or is running its
-// initial corruption check.
-func (s *Server) Defers(task *event.Task) bool { return s.paused || s.mustDefer(task) }
+// ShouldDefer reports whether Do would currently make no progress on task, because the server is paused or is running
+// its initial corruption check.
+func (s *Server) ShouldDefer(task *event.Task) bool { return s.paused || s.mustDefer(task) }

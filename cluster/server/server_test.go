@@ -47,7 +47,7 @@ func (h clusterHost) Send(msg *transport.Message, _ *event.Event) {
 		to := h.c.servers[msg.To]
 		arrived := to.Up() && to.Deliver(msg, e)
 		if msg.Type == raft.MsgSnap {
-			h.c.schedule(h.c.now, h.id, event.Task{Kind: event.PeerReport, Msg: msg, Arrived: arrived})
+			h.c.schedule(h.c.now, h.id, event.Task{Kind: event.PeerReport, Msg: msg, Delivered: arrived})
 		}
 	})
 }
@@ -78,7 +78,7 @@ func (c *testCluster) schedule(at clock.Time, id raft.ID, task event.Task) {
 	s := c.servers[id]
 	incarnation := s.Incarnation()
 	c.queue.Push(at, func(e *event.Event) {
-		if s.Expects(&task, incarnation) {
+		if s.IsTaskValid(&task, incarnation) {
 			s.Do(&task, e)
 		}
 	})

@@ -67,10 +67,10 @@ func (s *snapshotter) snapshotToMemory() {
 	s.raft.node.OfferSnapshot(s.currentMeta())
 	s.memoryIndex = applied
 	sending := func(p raft.Progress) bool {
-		return p.State == raft.StateSnapshot && s.ruleOn(config.RuleKeepWhileSending)
+		return p.State == raft.StateSnapshot && s.ruleOn(config.RuleRetainLogForSnapshot)
 	}
 	keep := raft.Index(s.config.Flags.CatchUpEntries())
-	if !s.ruleOn(config.RuleKeepCatchUp) {
+	if !s.ruleOn(config.RuleSnapshotCatchUpEntries) {
 		keep = 0
 	}
 	if applied > keep && !slices.ContainsFunc(s.raft.status().Progress, sending) {

@@ -54,7 +54,7 @@ func (sm *stateMachine) open(snapshotIndex raft.Index) error {
 	if err := sm.load(); err != nil {
 		return err
 	}
-	if raft.Index(sm.kv.ConsistentIndex()) < snapshotIndex && sm.ruleOn(config.RuleDatabaseCovers) {
+	if raft.Index(sm.kv.ConsistentIndex()) < snapshotIndex && sm.ruleOn(config.RuleBackendCoversSnapshot) {
 		sm.auth = nil // there are no tokens to preserve yet
 		if err := sm.loadSnapshot(snapshotIndex); err != nil {
 			return err

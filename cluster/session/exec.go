@@ -174,9 +174,9 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 	case command.Back:
 		err = s.Back(n)
 	case command.TickForward:
-		err = s.ForwardTicks(n)
+		err = s.AdvanceTicks(n)
 	case command.TickBack:
-		err = s.BackTicks(n)
+		err = s.RewindTicks(n)
 	case command.Next:
 		err = s.NextMilestone()
 	case command.Previous:
@@ -186,7 +186,7 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 	case command.RunUntil:
 		var holds bool
 		if holds, err = s.RunUntil(c.Until, c.Duration); err == nil && !holds {
-			if a.Code = reply.ConditionNotMet; !c.Anyway {
+			if a.Code = reply.ConditionNotMet; !c.AllowTimeout {
 				err = s.unmet(c)
 			}
 		}

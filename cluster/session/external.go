@@ -141,10 +141,10 @@ const (
 	restoreTime   = 10 * clock.Second // how long to wait for a leader after a restore
 )
 
-// RestoreAbove recovers from external clients having seen revisions that the cluster no longer has. Like an operator
-// using --bump-revision and --mark-compacted, it restores a snapshot of the current state at a revision above any they
-// have seen. All external calls are canceled. It returns the new revision after waiting for a leader.
-func (s *Session) RestoreAbove() (int64, error) {
+// RestoreWithRevisionBump recovers from external clients having seen revisions that the cluster no longer has. Like an
+// operator using --bump-revision and --mark-compacted, it restores a snapshot of the current state at a revision above
+// any they have seen. All external calls are canceled. It returns the new revision after waiting for a leader.
+func (s *Session) RestoreWithRevisionBump() (int64, error) {
 	var file bytes.Buffer
 	revision, err := s.live.WriteSnapshot(&file)
 	if err != nil {

@@ -34,21 +34,21 @@ type header struct {
 
 // line is any line after the header. Commands and marks belong to the preceding branch.
 type line struct {
-	Branch  *savedBranch  `json:"branch,omitempty"`
-	Command *savedCommand `json:"command,omitempty"`
-	Mark    *savedMark    `json:"mark,omitempty"`
-	Present *savedPresent `json:"present,omitempty"`
-	Note    *string       `json:"note,omitempty"` // free-form comment, ignored when loading
-	Sum     *string       `json:"sum,omitempty"`  // last line: CRC-32 of all preceding lines
+	Branch   *savedBranch   `json:"branch,omitempty"`
+	Command  *savedCommand  `json:"command,omitempty"`
+	Mark     *savedMark     `json:"mark,omitempty"`
+	Position *savedPosition `json:"present,omitempty"`
+	Note     *string        `json:"note,omitempty"` // free-form comment, ignored when loading
+	Sum      *string        `json:"sum,omitempty"`  // last line: CRC-32 of all preceding lines
 }
 
 type savedBranch struct {
-	Name  string  `json:"name"`
-	From  string  `json:"from,omitempty"`  // parent branch
-	After uint64  `json:"after,omitempty"` // last event shared with the parent
-	End   uint64  `json:"end"`             // last event
-	Hash  hexHash `json:"hash,omitzero"`   // event hash at End
-	Left  *uint64 `json:"left,omitempty"`  // saved position, if before End
+	Name     string  `json:"name"`
+	From     string  `json:"from,omitempty"`  // parent branch
+	After    uint64  `json:"after,omitempty"` // last event shared with the parent
+	End      uint64  `json:"end"`             // last event
+	Hash     hexHash `json:"hash,omitzero"`   // event hash at End
+	Position *uint64 `json:"left,omitempty"`  // saved position, if before End
 }
 
 // savedCommand is a line of the command language with the ID and time of its event.
@@ -67,7 +67,7 @@ type savedMark struct {
 	Name  string `json:"name"`
 }
 
-type savedPresent struct {
+type savedPosition struct {
 	Branch string  `json:"branch"`
 	Event  uint64  `json:"event"`
 	Hash   hexHash `json:"hash"`

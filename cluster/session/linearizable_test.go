@@ -250,7 +250,7 @@ func collect(s *Session, seen map[api.OpID]bool, histories map[string][]porcupin
 		if o.State == api.OpFailed || o.Kind() != opcode.ClientPut && o.Kind() != opcode.ClientGet {
 			continue
 		}
-		op := porcupine.Operation{ClientId: int(o.ID), Input: o, Call: int64(o.Called), Return: int64(o.Returned)}
+		op := porcupine.Operation{ClientId: int(o.ID), Input: o, Call: int64(o.CallTime), Return: int64(o.ReturnTime)}
 		out := answer{put: o.Kind() == opcode.ClientPut}
 		if len(o.KVs) > 0 {
 			out.value = string(o.KVs[0].Value)

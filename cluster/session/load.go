@@ -72,7 +72,7 @@ func (s *Session) play(r *recording) error {
 		}
 	}
 	for i, p := range r.branches {
-		s.branches[i].left = p.Left
+		s.branches[i].left = p.Position
 	}
 	if err := s.goTo(s.named(r.present.Branch), r.present.Event); err != nil {
 		return r.errorAt(r.at, err)

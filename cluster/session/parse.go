@@ -18,7 +18,7 @@ type recording struct {
 	name     string // file name for error messages
 	config   config.Config
 	branches []*plan
-	present  savedPresent
+	present  savedPosition
 	stopped  bool // whether loading was canceled
 	at       int  // line number of the "present" record
 	events   uint64
@@ -162,8 +162,8 @@ func (r *reader) read(text string) error {
 		err = r.readCommand(r.branches[len(r.branches)-1], l.Command)
 	case l.Mark != nil:
 		err = r.readMark(r.branches[len(r.branches)-1], l.Mark)
-	case l.Present != nil:
-		err = r.readPresent(l.Present)
+	case l.Position != nil:
+		err = r.readPosition(l.Position)
 	default:
 		err = errors.New("want a branch, command, mark, note, present or sum")
 	}
@@ -196,7 +196,7 @@ func (r *reader) readBranch(b *savedBranch) error {
 				b.Name, b.After, b.From, p.parent.After, p.parent.End)
 		}
 	}
-	if b.End < b.After || b.From == "" && b.After != 0 || b.Left != nil && *b.Left > b.End {
+	if b.End < b.After || b.From == "" && b.After != 0 || b.Position != nil && *b.Position > b.End {
 		return fmt.Errorf("branch %s: want after <= end and left <= end", b.Name)
 	}
 	if r.events += min(b.End-b.After, r.limits.events+1); r.events > r.limits.events {
@@ -267,7 +267,7 @@ func (r *reader) readMark(b *plan, m *savedMark) error {
 	return checkName(m.Name)
 }
 
-func (r *reader) readPresent(p *savedPresent) error {
+func (r *reader) readPosition(p *savedPosition) error {
 	switch b := r.branch(p.Branch); {
 	case b == nil:
 		return errdefs.NoSuch(errdefs.Branch, p.Branch, r.names())

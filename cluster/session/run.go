@@ -87,14 +87,15 @@ const progressInterval = 20_000
 
 // CatchUp is like RunTo without an event limit. It reports to Options.Progress, which can cancel it.
 func (s *Session) CatchUp(t clock.Time) error {
-	from, of := s.at, uint64(max(0, t-s.at))+1
+	from, total := s.at, uint64(max(0, t-s.at))+1
 	report := s.options.Progress
 	if report == nil {
 		report = func(uint64, uint64) error { return nil }
 	}
-	defer func() { _ = report(of, of) }() // too late to cancel
+	// Report completion. A cancellation error is ignored because the run has already ended.
+	defer func() { _ = report(total, total) }()
 	for {
-		if err := report(uint64(s.at-from), of); err != nil {
+		if err := report(uint64(s.at-from), total); err != nil {
 			return err
 		}
 		if reached, err := s.RunTo(t, progressInterval); reached || err != nil {

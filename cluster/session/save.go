@@ -31,7 +31,7 @@ func (s *Session) Save(w io.Writer) error {
 	}
 	text := s.saved("")
 	if len(text) > maxText {
-		return &errdefs.CommandError{Reason: errdefs.TooLongToSave, N: int64(len(text)), Of: maxText}
+		return &errdefs.CommandError{Reason: errdefs.TooLongToSave, N: int64(len(text)), Limit: maxText}
 	}
 	if _, err := io.WriteString(w, text); err != nil {
 		return err
@@ -48,7 +48,7 @@ func (s *Session) savable() error {
 		events += uint64(b.events.len())
 	}
 	if commands > allowed.commands || !s.cur.root().past.complete() || events+s.Oldest() > allowed.events {
-		return &errdefs.CommandError{Reason: errdefs.TooManyCommands, N: int64(commands), Of: int64(allowed.commands)}
+		return &errdefs.CommandError{Reason: errdefs.TooManyCommands, N: int64(commands), Limit: int64(allowed.commands)}
 	}
 	return nil
 }
@@ -66,7 +66,7 @@ func (s *Session) saved(remark string) string {
 			x.From, x.After = b.parent.name, b.forkAt
 		}
 		if b.left != nil && *b.left < x.End {
-			x.Left = b.left
+			x.Position = b.left
 		}
 		w.add(line{Branch: &x})
 		w.journal(b.past.commands)
@@ -110,14 +110,14 @@ func (w *writer) add(line any) {
 
 // end appends the current position and the checksum and returns the text.
 func (w *writer) end(branch string, s *Session) string {
-	present := savedPresent{Branch: branch, Event: s.pos}
+	present := savedPosition{Branch: branch, Event: s.pos}
 	switch {
 	case s.live != nil:
 		present.Hash = hexHash(s.live.EventHash())
 	case s.pos == s.End(): // a crash report for a closed session
 		present.Hash = hexHash(s.cur.hash)
 	}
-	w.add(line{Present: &present})
+	w.add(line{Position: &present})
 	sum := sumOf(w.text.String())
 	w.add(line{Sum: &sum})
 	return w.text.String()

@@ -24,7 +24,7 @@ func (s *Session) Seek(id uint64) error {
 		return s.trimmedError("")
 	}
 	if id > s.End() {
-		return &errdefs.CommandError{Reason: errdefs.FutureEvent, N: int64(id), Of: int64(s.End()), Text: s.cur.name}
+		return &errdefs.CommandError{Reason: errdefs.FutureEvent, N: int64(id), Limit: int64(s.End()), Text: s.cur.name}
 	}
 	if err := s.moveTo(id); err != nil {
 		return err
@@ -186,15 +186,15 @@ func (s *Session) eventDue(until clock.Time) bool {
 	return ok && at <= until
 }
 
-// ForwardTicks advances to the nth tick boundary from now. A tick lasts Timing.Tick of virtual time.
-func (s *Session) ForwardTicks(n int) error {
+// AdvanceTicks advances to the nth tick boundary from now. A tick lasts Timing.Tick of virtual time.
+func (s *Session) AdvanceTicks(n int) error {
 	tick := s.config.Timing.Tick
 	_, err := s.RunTo((s.at/tick+clock.Time(n))*tick, 0)
 	return err
 }
 
-// BackTicks seeks back by n ticks of virtual time.
-func (s *Session) BackTicks(n int) error {
+// RewindTicks seeks back by n ticks of virtual time.
+func (s *Session) RewindTicks(n int) error {
 	if s.pos == s.Oldest() && s.pos > 0 {
 		return s.atOldest()
 	}

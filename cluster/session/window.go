@@ -54,7 +54,7 @@ func (s *Session) atOldest() error {
 // trimmedError returns the error for a seek into trimmed history. name is the target mark or branch, if any.
 func (s *Session) trimmedError(name string) error {
 	kept := min(s.window, s.End()-s.Oldest())
-	why := &errdefs.CommandError{Reason: errdefs.HistoryTrimmed, N: int64(kept), Of: int64(s.Oldest()), Text: name}
+	why := &errdefs.CommandError{Reason: errdefs.HistoryTrimmed, N: int64(kept), Limit: int64(s.Oldest()), Text: name}
 	if name != "" {
 		why.Reason = errdefs.MarkTrimmed
 	}

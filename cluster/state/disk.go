@@ -28,8 +28,8 @@ func (d *DiskView) Slow() bool {
 	return slices.ContainsFunc(d.Faults, func(f disk.Fault) bool { return f.Kind == disk.Slow })
 }
 
-// SlowerBy reports whether a slow-disk fault makes an fsync take at least the given time.
-func (d *DiskView) SlowerBy(by clock.Time) bool {
+// SlowerThan reports whether a slow-disk fault makes an fsync take at least the given time.
+func (d *DiskView) SlowerThan(by clock.Time) bool {
 	return slices.ContainsFunc(d.Faults, func(f disk.Fault) bool { return f.Kind == disk.Slow && clock.Time(f.N) >= by })
 }
 

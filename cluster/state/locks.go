@@ -37,11 +37,11 @@ type LockCondition uint8
 
 // The conditions, in the order in which they are checked. Their names are catalog keys in package i18n.
 const (
-	CondClientBelieves LockCondition = iota + 1 // the client believes that it holds the lock
-	CondHasLease                                // its session has been granted a lease
-	CondLeaseAlive                              // the lease has not expired
-	CondEnqueued                                // its key has been created
-	CondKeyExists                               // the key still exists with the same create revision
+	CondPresumedHeld LockCondition = iota + 1 // the client believes that it holds the lock
+	CondHasLease                              // its session has been granted a lease
+	CondLeaseAlive                            // the lease has not expired
+	CondEnqueued                              // its key has been created
+	CondKeyExists                             // the key still exists with the same create revision
 	// CondFirstInQueue holds if no older key is in the queue. Otherwise the LockCheck describes the oldest key.
 	CondFirstInQueue
 	NumLockConditions // one more than the highest condition
@@ -76,7 +76,7 @@ func (v *View) LockChecks(o *api.Op) (list []LockCheck) {
 		all.Condition, all.Holds = what, holds
 		list = append(list, all)
 	}
-	add(CondClientBelieves, o.HoldsLock())
+	add(CondPresumedHeld, o.HoldsLock())
 	if l.Lease == 0 {
 		add(CondHasLease, false)
 		return list

@@ -8,7 +8,7 @@ func _() {
 	// An "invalid array index" compiler error signifies that the constant values have changed.
 	// Re-run the stringer command to generate them again.
 	var x [1]struct{}
-	_ = x[CondClientBelieves-1]
+	_ = x[CondPresumedHeld-1]
 	_ = x[CondHasLease-2]
 	_ = x[CondLeaseAlive-3]
 	_ = x[CondEnqueued-4]
@@ -17,9 +17,9 @@ func _() {
 	_ = x[NumLockConditions-7]
 }
 
-const _LockCondition_name = "CondClientBelievesCondHasLeaseCondLeaseAliveCondEnqueuedCondKeyExistsCondFirstInQueueNumLockConditions"
+const _LockCondition_name = "CondPresumedHeldCondHasLeaseCondLeaseAliveCondEnqueuedCondKeyExistsCondFirstInQueueNumLockConditions"
 
-var _LockCondition_index = [...]uint8{0, 18, 30, 44, 56, 69, 85, 102}
+var _LockCondition_index = [...]uint8{0, 16, 28, 42, 54, 67, 83, 100}
 
 func (i LockCondition) String() string {
 	if i < 1 || i > 7 {

@@ -86,9 +86,9 @@ const slowLatencyHops = 6
 // Latency returns how long the client waited for o's response, or has waited so far.
 func (v *View) Latency(o *api.Op) clock.Time {
 	if o.State == api.OpPending {
-		return v.At - o.Called
+		return v.At - o.CallTime
 	}
-	return o.Returned - o.Called
+	return o.ReturnTime - o.CallTime
 }
 
 // IsSlow reports whether o's latency is higher than network latency alone can explain.

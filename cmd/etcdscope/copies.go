@@ -20,7 +20,7 @@ func (a *app) showCopies() error {
 	}
 	l := o.Lang
 	if !a.interactive() {
-		table := strings.Join(frame.Columns(i18n.CopiesTable(l)), "\n")
+		table := strings.Join(frame.Columns(i18n.ReplicationTable(l)), "\n")
 		_, err := fmt.Fprintf(a.out, "%s\n\n%s\n\n%s\n", i18n.Text("copies.intro")[l], table, i18n.Text("copies.try")[l])
 		return err
 	}

@@ -129,7 +129,7 @@ func eventChar(e *event.Event) byte {
 			return 'v'
 		case f.Kind == raft.TraceTruncated:
 			return 'X'
-		case f.Kind == raft.TraceCommit && f.Of > 0:
+		case f.Kind == raft.TraceCommit && f.Total > 0:
 			return 'c'
 		}
 	}

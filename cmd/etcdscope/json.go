@@ -40,7 +40,7 @@ type eventJSON struct {
 	Command     *commandJSON  `json:"command,omitempty"`
 	Error       string        `json:"error,omitempty"`
 	Note        string        `json:"note,omitempty"`
-	Sentence    string        `json:"sentence"`
+	Description string        `json:"sentence"`
 	Lock        *lockJSON     `json:"turn,omitempty"`
 }
 
@@ -68,7 +68,7 @@ type messageJSON struct {
 	SentAtUS          int64       `json:"sentAtUs"`
 	SentBy            uint64      `json:"sentBy"`
 	Op                uint64      `json:"op,omitempty"`
-	Copy              bool        `json:"copy,omitempty"`
+	Duplicate         bool        `json:"copy,omitempty"`
 }
 
 type entryJSON struct {
@@ -85,9 +85,9 @@ type traceJSON struct {
 	Peer    uint64 `json:"peer,omitempty"`
 	Term    uint64 `json:"term,omitempty"`
 	Index   uint64 `json:"index,omitempty"`
-	Old     uint64 `json:"old,omitempty"`
+	Aux     uint64 `json:"old,omitempty"`
 	N       int    `json:"n,omitempty"`
-	Of      int    `json:"of,omitempty"`
+	Total   int    `json:"of,omitempty"`
 }
 
 type commandJSON struct {
@@ -110,9 +110,9 @@ type summaryJSON struct {
 }
 
 type violationJSON struct {
-	Name     string `json:"name"`
-	Event    uint64 `json:"event"`
-	Sentence string `json:"sentence"`
+	Name        string `json:"name"`
+	Event       uint64 `json:"event"`
+	Description string `json:"sentence"`
 }
 
 // printJSON prints the history as JSON Lines, followed by a summary object.
@@ -143,7 +143,7 @@ func makeEvent(e *event.Event, l i18n.Lang) *eventJSON {
 	j := &eventJSON{
 		Event: e.ID, TimeUS: int64(e.At), Kind: e.Kind.String(), Level: e.Level.String(), Member: uint64(e.Member),
 		Incarnation: e.Incarnation, Op: uint64(e.Op), Term: uint64(n.Term), Index: uint64(n.Index), Revision: n.Rev, N: n.N,
-		Error: e.Err, Note: e.Note.String(), Sentence: i18n.Event(l, e), Command: makeCommand(e.Command()),
+		Error: e.Err, Note: e.Note.String(), Description: i18n.Event(l, e), Command: makeCommand(e.Command()),
 	}
 	j.Rule, _ = e.Reason()
 	if e.Lock != nil {
@@ -172,7 +172,7 @@ func makeMessage(m *transport.Message) messageJSON {
 		ID: m.ID, Type: m.Type.String(), From: uint64(m.From), To: uint64(m.To), Term: uint64(m.Term),
 		LogTerm: uint64(m.LogTerm), Index: uint64(m.Index), Commit: uint64(m.Commit), Reject: m.Reject,
 		RejectHint: uint64(m.RejectHint), Context: m.Context, SenderIncarnation: m.SenderIncarnation,
-		SentAtUS: int64(m.SentAt), SentBy: m.SentBy, Op: uint64(m.Op), Copy: m.Duplicate,
+		SentAtUS: int64(m.SentAt), SentBy: m.SentBy, Op: uint64(m.Op), Duplicate: m.Duplicate,
 	}
 	for i := range m.Entries {
 		x := &m.Entries[i]
@@ -184,7 +184,7 @@ func makeMessage(m *transport.Message) messageJSON {
 func makeTrace(f *raft.TraceEvent) traceJSON {
 	j := traceJSON{
 		Kind: f.Kind.String(), PreVote: f.PreVote, Peer: uint64(f.Peer), Term: uint64(f.Term), Index: uint64(f.Index),
-		Old: f.Old, N: f.N, Of: f.Of,
+		Aux: f.Aux, N: f.N, Total: f.Total,
 	}
 	if f.Rule != nil {
 		j.Rule = f.Rule.ID

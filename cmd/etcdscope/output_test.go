@@ -44,7 +44,7 @@ func TestJSONOutput(t *testing.T) {
 		var e eventJSON
 		decode(t, line, &e)
 		n++
-		if e.Event != n || e.Kind == "" || e.Level == "" || e.Rule == "" || e.Sentence == "" {
+		if e.Event != n || e.Kind == "" || e.Level == "" || e.Rule == "" || e.Description == "" {
 			t.Fatalf("event %d: %s", n, line)
 		}
 		for _, cause := range e.Causes {

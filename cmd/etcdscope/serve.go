@@ -122,7 +122,7 @@ func (w *setup) serveSession(args []string) (*session.Session, error) {
 func (l *listenFlags) offer() (*serving.Config, error) {
 	if maxPort := 65535 - config.MaxNodes; l.port < 0 || l.port > maxPort {
 		return nil, fmt.Errorf("--port: %w",
-			&errdefs.CommandError{Reason: errdefs.BadNumber, Text: fmt.Sprint(l.port), Of: int64(maxPort)})
+			&errdefs.CommandError{Reason: errdefs.BadNumber, Text: fmt.Sprint(l.port), Limit: int64(maxPort)})
 	}
 	if l.host == "localhost" {
 		l.host = loopback

@@ -113,7 +113,7 @@ func wrongValue(of, quoted string) error {
 	if of == "bool" {
 		return errdefs.NoSuch(errdefs.Value, text, []string{"true", "false"})
 	}
-	return &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, Of: math.MaxInt64}
+	return &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, Limit: math.MaxInt64}
 }
 
 var flagInUsage = regexp.MustCompile(`(?m)^ *(?:-\w, )?(--[a-z-]+)`)

@@ -24,21 +24,21 @@ const (
 
 // Model is one client and a set of replicas. Writes are numbered from 1; 0 is the initial value.
 type Model struct {
-	Kind      Kind
-	W, R      int // write and read quorum sizes, for Quorum
-	Primary   int // number of the primary replica, from 1
-	Copies    []Copy
-	Newest    int // latest write that can still be replicated
-	Done      int // latest such write that was acknowledged
-	EverAcked int // latest write ever acknowledged; it is lost if greater than Done
-	last      int
-	inFlight  []message
+	Kind     Kind
+	W, R     int // write and read quorum sizes, for Quorum
+	Primary  int // number of the primary replica, from 1
+	Replicas []Replica
+	Latest   int // latest write that can still be replicated
+	Done     int // latest such write that was acknowledged
+	MaxAcked int // latest write ever acknowledged; it is lost if greater than Done
+	last     int
+	inFlight []message
 }
 
-// Copy is one replica.
-type Copy struct {
-	Up  bool
-	Has int // number of the write that it stores
+// Replica is one replica.
+type Replica struct {
+	Up      bool
+	Version int // number of the write that it stores
 }
 
 // message is a write in flight to a replica.
@@ -52,9 +52,9 @@ func New(k Kind, n, w, r int) *Model {
 	if k == One {
 		n = 1
 	}
-	m := &Model{Kind: k, W: min(w, n), R: min(r, n), Primary: 1, Copies: make([]Copy, n)}
-	for i := range m.Copies {
-		m.Copies[i].Up = true
+	m := &Model{Kind: k, W: min(w, n), R: min(r, n), Primary: 1, Replicas: make([]Replica, n)}
+	for i := range m.Replicas {
+		m.Replicas[i].Up = true
 	}
 	return m
 }
@@ -62,17 +62,17 @@ func New(k Kind, n, w, r int) *Model {
 // Code identifies the type of an Event.
 type Code uint8
 
-// The event codes. Copy and Write are fields of Event.
+// The event codes. Replica and Write are fields of Event.
 const (
 	Initial      Code = iota // nothing has happened yet
-	Requested                // the client sent Write, which at most Copy has so far
-	Arrived                  // Copy received Write
+	Requested                // the client sent Write, which at most Replica has so far
+	Arrived                  // Replica received Write
 	Acknowledged             // Write was acknowledged to the client
 	Rejected                 // too few replicas are up to serve the request
-	Stopped                  // Copy went down
-	Restarted                // Copy came back up
-	Promoted                 // Copy became primary and has all acknowledged writes
-	Lost                     // Copy became primary without the acknowledged Write
+	Stopped                  // Replica went down
+	Restarted                // Replica came back up
+	Promoted                 // Replica became primary and has all acknowledged writes
+	Lost                     // Replica became primary without the acknowledged Write
 	FreshRead                // the client read Write, which is up to date
 	StaleRead                // the client read Write, although a later one was acknowledged
 	Blocked                  // the client is waiting for replicas that are down
@@ -82,11 +82,11 @@ const (
 
 // Event is the result of one operation on a Model.
 type Event struct {
-	Code        Code
-	Copy, Write int
+	Code           Code
+	Replica, Write int
 }
 
-func (w *Model) copy(n int) *Copy { return &w.Copies[n-1] }
+func (w *Model) copy(n int) *Replica { return &w.Replicas[n-1] }
 
 // Put sends the next write.
 func (w *Model) Put() Event {
@@ -94,35 +94,35 @@ func (w *Model) Put() Event {
 		return Event{Code: Rejected}
 	}
 	w.last++
-	w.Newest = w.last
-	for to := len(w.Copies); to >= 1; to-- { // higher-numbered replicas receive it first
+	w.Latest = w.last
+	for to := len(w.Replicas); to >= 1; to-- { // higher-numbered replicas receive it first
 		if w.Kind == Quorum || to != w.Primary {
-			w.inFlight = append(w.inFlight, message{to, w.Newest})
+			w.inFlight = append(w.inFlight, message{to, w.Latest})
 		}
 	}
 	if w.Kind == Quorum {
-		return Event{Code: Requested, Write: w.Newest}
+		return Event{Code: Requested, Write: w.Latest}
 	}
-	w.copy(w.Primary).Has = w.Newest
+	w.copy(w.Primary).Version = w.Latest
 	if w.settle() {
-		return Event{Acknowledged, w.Primary, w.Newest}
+		return Event{Acknowledged, w.Primary, w.Latest}
 	}
-	return Event{Requested, w.Primary, w.Newest}
+	return Event{Requested, w.Primary, w.Latest}
 }
 
 // settle acknowledges the latest write if enough replicas have it, and reports whether it did.
 func (w *Model) settle() bool {
 	have := 0
-	for i := range w.Copies {
-		if w.Copies[i].Has == w.Newest {
+	for i := range w.Replicas {
+		if w.Replicas[i].Version == w.Latest {
 			have++
 		}
 	}
-	need := [NumKinds]int{One: 1, Async: 1, Semi: min(2, len(w.Copies)), Full: len(w.Copies), Quorum: w.W}[w.Kind]
-	if w.Done >= w.Newest || have < need {
+	need := [NumKinds]int{One: 1, Async: 1, Semi: min(2, len(w.Replicas)), Full: len(w.Replicas), Quorum: w.W}[w.Kind]
+	if w.Done >= w.Latest || have < need {
 		return false
 	}
-	w.Done, w.EverAcked = w.Newest, w.Newest
+	w.Done, w.MaxAcked = w.Latest, w.Latest
 	return true
 }
 
@@ -135,32 +135,32 @@ func (w *Model) Step() Event {
 		m := w.inFlight[0]
 		w.inFlight = w.inFlight[1:]
 		c := w.copy(m.to)
-		if !c.Up || c.Has >= m.write {
+		if !c.Up || c.Version >= m.write {
 			continue
 		}
-		c.Has = m.write
+		c.Version = m.write
 		if w.settle() {
 			return Event{Acknowledged, m.to, m.write}
 		}
 		return Event{Arrived, m.to, m.write}
 	}
-	if w.Done < w.Newest {
-		return Event{Code: Blocked, Write: w.Newest}
+	if w.Done < w.Latest {
+		return Event{Code: Blocked, Write: w.Latest}
 	}
 	return Event{Code: Idle}
 }
 
 // replace promotes the first running replica to primary, without comparing its data with that of the others.
 func (w *Model) replace() Event {
-	next := slices.IndexFunc(w.Copies, func(c Copy) bool { return c.Up }) + 1
+	next := slices.IndexFunc(w.Replicas, func(c Replica) bool { return c.Up }) + 1
 	if next == 0 {
 		return Event{Code: Rejected}
 	}
 	w.Primary = next
-	has := w.copy(next).Has
+	has := w.copy(next).Version
 	done := w.Done
-	w.Newest, w.Done = has, min(done, has)
-	for i := range w.Copies {
+	w.Latest, w.Done = has, min(done, has)
+	for i := range w.Replicas {
 		w.follow(i + 1)
 	}
 	w.settle()
@@ -174,10 +174,10 @@ func (w *Model) replace() Event {
 func (w *Model) follow(n int) {
 	switch c := w.copy(n); {
 	case w.Kind == Quorum || !c.Up || n == w.Primary:
-	case c.Has > w.copy(w.Primary).Has:
-		c.Has = w.copy(w.Primary).Has
-	case c.Has < w.copy(w.Primary).Has:
-		w.inFlight = append(w.inFlight, message{n, w.copy(w.Primary).Has})
+	case c.Version > w.copy(w.Primary).Version:
+		c.Version = w.copy(w.Primary).Version
+	case c.Version < w.copy(w.Primary).Version:
+		w.inFlight = append(w.inFlight, message{n, w.copy(w.Primary).Version})
 	}
 }
 
@@ -189,20 +189,20 @@ func (w *Model) Toggle(n int) Event {
 		if w.Kind != Quorum && n == w.Primary {
 			w.inFlight = nil
 		}
-		return Event{Code: Stopped, Copy: n}
+		return Event{Code: Stopped, Replica: n}
 	}
 	if w.copy(w.Primary).Up {
 		w.follow(n)
 	}
-	return Event{Code: Restarted, Copy: n}
+	return Event{Code: Restarted, Replica: n}
 }
 
 // Read reads from the primary or, for Quorum, from the R replicas with the oldest values, which is the worst case.
 func (w *Model) Read() Event {
 	var has []int
-	for i, c := range w.Copies {
+	for i, c := range w.Replicas {
 		if c.Up && (w.Kind == Quorum || i+1 == w.Primary) {
-			has = append(has, c.Has)
+			has = append(has, c.Version)
 		}
 	}
 	slices.Sort(has)
@@ -222,7 +222,7 @@ func (w *Model) Read() Event {
 // InFlight reports whether replica n is up and a newer write is in flight to it.
 func (w *Model) InFlight(n int) bool {
 	return slices.ContainsFunc(w.inFlight, func(m message) bool {
-		return m.to == n && m.write > w.copy(n).Has
+		return m.to == n && m.write > w.copy(n).Version
 	}) && w.copy(n).Up
 }
 

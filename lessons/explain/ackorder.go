@@ -55,7 +55,7 @@ func (r *Reader) collectAcks(s *Instant) {
 		}
 		for k := len(e.Trace) - 1; k >= 0 && e.Member == o.leader; k-- {
 			switch f := &e.Trace[k]; {
-			case f.Kind == raft.TraceMatch && raft.Index(f.Old) < o.index && f.Index >= o.index:
+			case f.Kind == raft.TraceMatch && raft.Index(f.Aux) < o.index && f.Index >= o.index:
 				o.add(f.Peer)
 			case f.Kind == raft.TraceElected:
 				return

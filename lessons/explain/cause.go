@@ -28,7 +28,7 @@ func (q *explainer) cause() uint64 {
 	case e.Kind == event.UserCommand:
 		return 0
 	case m.Kind == ElectionTimeout:
-		return q.silenced()
+		return q.timeoutCause()
 	case m.Kind == ClusterIDMismatch:
 		return q.bootstrapEvent()
 	case (m.Kind == LogTruncated || m.Kind == EntryReplaced) && q.g.Leader != nil:
@@ -66,7 +66,7 @@ func IsNotable(e *event.Event) bool {
 	}
 	return slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool {
 		return f.Kind == raft.TraceTimeout || f.Kind == raft.TraceElected ||
-			f.Kind == raft.TraceCommit && f.Of > 0 && e.Op != 0
+			f.Kind == raft.TraceCommit && f.Total > 0 && e.Op != 0
 	})
 }
 
@@ -80,12 +80,12 @@ func AfterEvent(s *Instant) Situation {
 	if e == nil || m.Event == e.ID {
 		return m
 	}
-	out := Situation{Event: e.ID, At: e.At, Quorum: m.Quorum, Voters: m.Voters, Who: e.Member}
+	out := Situation{Event: e.ID, At: e.At, Quorum: m.Quorum, Voters: m.Voters, Member: e.Member}
 	switch {
 	case e.Kind == event.UserCommand:
 		out.Kind, out.Value = UserCommand, Value{Key: e.Command().Text}
 		if o := find(s.View, e.Op); o != nil && !ValueOf(o).IsZero() {
-			out.Kind, out.Value, out.Client, out.Who = WriteRequested, ValueOf(o), o.Client(), o.Via
+			out.Kind, out.Value, out.Client, out.Member = WriteRequested, ValueOf(o), o.Client(), o.Via
 		}
 	case slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceTimeout }):
 		out.Kind = ElectionTimeout
@@ -98,19 +98,19 @@ func AfterEvent(s *Instant) Situation {
 // state returns the event that caused a lasting situation, such as the command that stopped a member or issued a
 // pending write. It returns 0 if there is none.
 func (q *explainer) state() uint64 {
-	m := q.g.Member(q.a.Situation.Who)
+	m := q.g.Member(q.a.Situation.Member)
 	if q.a.Situation.Kind == Following || q.a.Situation.Kind == AwaitingHeartbeat {
-		m = q.g.Member(q.a.Situation.Other)
+		m = q.g.Member(q.a.Situation.Peer)
 	}
 	switch {
 	case m == nil:
 	case !q.g.Running(m.ID), q.a.Situation.Kind == SilentLeader:
-		return q.blame(func(id raft.ID) bool { return id == m.ID })
+		return q.activeFault(func(id raft.ID) bool { return id == m.ID })
 	case m.IsLeader() && q.a.Situation.Value.IsZero():
 		return q.newest(m, raft.TraceElected)
 	}
 	if q.g.MaxConnected < q.g.Quorum || q.g.Groups > 1 || q.g.Leader == nil {
-		if id := q.blame(func(raft.ID) bool { return true }); id != 0 {
+		if id := q.activeFault(func(raft.ID) bool { return true }); id != 0 {
 			return id
 		}
 	}
@@ -137,24 +137,26 @@ func (q *explainer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
 	return 0
 }
 
-// silenced returns the command that set a member's election timer or kept it from hearing its leader, or 0.
-func (q *explainer) silenced() uint64 {
+// timeoutCause returns the event ID of the command that set a member's election timer or blocked its leader's
+// heartbeats, or 0.
+func (q *explainer) timeoutCause() uint64 {
 	for _, id := range q.event(q.a.Situation.Event).Causes {
 		if e := q.event(id); e != nil && e.Kind == event.UserCommand {
 			return id
 		}
 	}
 	lead := q.lastHeard(q.a.Situation.Event)
-	if lead == raft.None || q.g.Running(lead) && q.g.Hears(q.g.Member(q.a.Situation.Who), q.g.Member(lead)) {
+	if lead == raft.None ||
+		q.g.Running(lead) && q.g.ReceivesHeartbeats(q.g.Member(q.a.Situation.Member), q.g.Member(lead)) {
 		return 0
 	}
-	return q.blame(func(id raft.ID) bool { return id == lead })
+	return q.activeFault(func(id raft.ID) bool { return id == lead })
 }
 
 // silences reports whether the change x currently blocks the heartbeats of a leader selected by about.
 func (q *explainer) silences(x *fault.Change, about func(raft.ID) bool) bool {
-	caused, may := map[fault.Kind]Silence{
-		fault.DiskSlowed: DiskHangs, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost,
+	caused, may := map[fault.Kind]HeartbeatFault{
+		fault.DiskSlowed: DiskBlocked, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost,
 		fault.Held: HeartbeatsHeld,
 	}[x.Kind]
 	if !may {
@@ -163,7 +165,7 @@ func (q *explainer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	for _, from := range q.g.View.Members {
 		for _, to := range q.g.View.Members {
 			named := slices.Contains(x.Members, from.ID) || len(x.Members) == 0 && x.Covers(from.ID, to.ID)
-			if from != to && from.IsLeader() && about(from.ID) && named && q.g.silence(from, to) == caused {
+			if from != to && from.IsLeader() && about(from.ID) && named && q.g.heartbeatFault(from, to) == caused {
 				return true
 			}
 		}
@@ -171,9 +173,10 @@ func (q *explainer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	return false
 }
 
-// blame returns the latest event whose fault is still in effect and either disables a member selected by about or
-// partitions the network. It records that one change in Blamed, because the event's other changes may have been undone.
-func (q *explainer) blame(about func(raft.ID) bool) uint64 {
+// activeFault returns the latest event whose fault is still in effect and either disables a member selected by about or
+// partitions the network. It records that one change in CauseChange, because the event's other changes may have been
+// undone.
+func (q *explainer) activeFault(about func(raft.ID) bool) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
 		if e == nil {
@@ -181,7 +184,7 @@ func (q *explainer) blame(about func(raft.ID) bool) uint64 {
 		}
 		for i := range e.Changes {
 			if q.lasts(&e.Changes[i], about) {
-				q.a.Blamed = &e.Changes[i]
+				q.a.CauseChange = &e.Changes[i]
 				return id
 			}
 		}

@@ -37,7 +37,7 @@ func TestBlameOfOneChange(t *testing.T) {
 	}}
 	for _, want := range []explain.Kind{explain.PowerLost, explain.Partitioned} {
 		now := forged(s, &unplug)
-		why := explain.Why(now, &explain.Situation{Kind: explain.NoQuorum})
+		why := explain.Explain(now, &explain.Situation{Kind: explain.NoQuorum})
 		if why.Cause != unplug.ID {
 			t.Fatalf("event %d is to blame, want %d", why.Cause, unplug.ID)
 		}
@@ -46,7 +46,7 @@ func TestBlameOfOneChange(t *testing.T) {
 			t.Fatal(err)
 		}
 		then := forged(s, &unplug)
-		then.Change = why.Blamed
+		then.Change = why.CauseChange
 		if m := explain.AfterEvent(then); m.Kind != want || m.Event != unplug.ID {
 			t.Errorf("%v of event %d is to blame, want %v", m.Kind, m.Event, want)
 		}

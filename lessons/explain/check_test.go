@@ -93,7 +93,7 @@ func (w *oracle) check(m *explain.Situation, seats *explain.Tally) string {
 
 // checkRow checks that no member appears twice in a row and that its quorum is correct.
 func (w *oracle) checkRow(m *explain.Situation, row *explain.Row, rows int) string {
-	taken := slices.Concat(row.Yes.All(), row.InFlight.All(), row.Rival.All())
+	taken := slices.Concat(row.Granted.All(), row.InFlight.All(), row.Opposed.All())
 	slices.Sort(taken)
 	switch {
 	case len(taken) > row.Voters || len(slices.Compact(taken)) != len(taken):
@@ -115,19 +115,19 @@ func (w *oracle) checkRow(m *explain.Situation, row *explain.Row, rows int) stri
 
 // checkVotes checks that each vote in a tally was counted, in that order, or is in flight.
 func (w *oracle) checkVotes(m *explain.Situation, row *explain.Row, rows int) string {
-	b := ballot{m.Who, m.Term, m.Kind == explain.PreVote}
+	b := ballot{m.Member, m.Term, m.Kind == explain.PreVote}
 	at := 0
 	for _, v := range w.votes[b] {
-		if v.counted && at < row.Yes.Len() && row.Yes.All()[at] == v.from {
+		if v.counted && at < row.Granted.Len() && row.Granted.All()[at] == v.from {
 			at++
 		}
 	}
 	switch counted := w.counted(b); {
-	case at < row.Yes.Len():
+	case at < row.Granted.Len():
 		return "a seat is taken by somebody whose vote was not counted, or in another order"
-	case rows == 1 && counted != row.Yes.Len():
+	case rows == 1 && counted != row.Granted.Len():
 		return fmt.Sprintf("%d votes were counted", counted)
-	case m.Kind == explain.Elected && row.Yes.Len() < row.Quorum:
+	case m.Kind == explain.Elected && row.Granted.Len() < row.Quorum:
 		return "elected without a majority"
 	}
 	for _, id := range row.InFlight.All() {
@@ -135,8 +135,8 @@ func (w *oracle) checkVotes(m *explain.Situation, row *explain.Row, rows int) st
 			return fmt.Sprintf("the vote of n%d is not on its way", id)
 		}
 	}
-	for _, id := range row.Rival.All() {
-		if w.vote(ballot{who: m.Other, term: m.Term}, id) == nil {
+	for _, id := range row.Opposed.All() {
+		if w.vote(ballot{who: m.Peer, term: m.Term}, id) == nil {
 			return fmt.Sprintf("n%d did not vote for the rival", id)
 		}
 	}
@@ -145,12 +145,12 @@ func (w *oracle) checkVotes(m *explain.Situation, row *explain.Row, rows int) st
 
 // checkCopies checks that each member in a tally has the entry on disk.
 func (w *oracle) checkCopies(m *explain.Situation, row *explain.Row) string {
-	for _, id := range slices.Concat(row.Yes.All(), row.InFlight.All()) {
+	for _, id := range slices.Concat(row.Granted.All(), row.InFlight.All()) {
 		if !w.keeps(id, m.Index, m.Term) {
 			return fmt.Sprintf("the disk of n%d does not have the entry", id)
 		}
 	}
-	if m.Kind == explain.Committed && row.Yes.Len() < row.Quorum {
+	if m.Kind == explain.Committed && row.Granted.Len() < row.Quorum {
 		return "committed without a majority"
 	}
 	return ""
@@ -166,8 +166,8 @@ func (w *oracle) checkRace(*explain.Situation) string {
 }
 
 func (w *oracle) checkCampaign(m *explain.Situation) string {
-	if want := (ballot{m.Who, m.Term, m.Kind == explain.PreVote}); w.stands[m.Who] != want {
-		return fmt.Sprint("it does not ask for that: ", w.stands[m.Who])
+	if want := (ballot{m.Member, m.Term, m.Kind == explain.PreVote}); w.stands[m.Member] != want {
+		return fmt.Sprint("it does not ask for that: ", w.stands[m.Member])
 	}
 	return ""
 }
@@ -178,28 +178,28 @@ func (w *oracle) checkSplit(m *explain.Situation) string {
 }
 
 func (w *oracle) checkElected(m *explain.Situation) string {
-	if w.leads[m.Who] != m.Term {
+	if w.leads[m.Member] != m.Term {
 		return fmt.Sprint("it does not lead that term: ", w.leads)
 	}
 	return ""
 }
 
 func (w *oracle) checkLeading(m *explain.Situation) string {
-	if !w.leader(m.Who) || !w.decides(m.Who) {
+	if !w.leader(m.Member) || !w.decides(m.Member) {
 		return fmt.Sprint("it does not lead a majority: ", w.leads)
 	}
 	return ""
 }
 
 func (w *oracle) checkFollows(m *explain.Situation) string {
-	if w.leader(m.Who) {
+	if w.leader(m.Member) {
 		return "it leads again"
 	}
 	return ""
 }
 
 func (w *oracle) checkPowerless(m *explain.Situation) string {
-	if !w.leader(m.Who) || w.obeyed(m.Who) {
+	if !w.leader(m.Member) || w.obeyed(m.Member) {
 		return "it does not lead, or a majority follows it"
 	}
 	return ""
@@ -217,7 +217,7 @@ func (w *oracle) obeyed(id raft.ID) bool {
 }
 
 func (w *oracle) checkTwo(m *explain.Situation) string {
-	if !w.leader(m.Who) || !w.leader(m.Other) || !w.decides(m.Who) || w.obeyed(m.Other) {
+	if !w.leader(m.Member) || !w.leader(m.Peer) || !w.decides(m.Member) || w.obeyed(m.Peer) {
 		return fmt.Sprint("they do not both lead, or another of them can commit: ", w.leads)
 	}
 	return ""
@@ -250,7 +250,7 @@ func (w *oracle) checkAstray(m *explain.Situation) string {
 
 func (w *oracle) checkStored(m *explain.Situation) string {
 	switch {
-	case !w.leader(m.Who) || !w.decides(m.Who):
+	case !w.leader(m.Member) || !w.decides(m.Member):
 		return "its leader does not lead a majority"
 	case w.committed[m.Index] == m.Term:
 		return "it is committed"
@@ -260,7 +260,7 @@ func (w *oracle) checkStored(m *explain.Situation) string {
 
 func (w *oracle) checkStuck(m *explain.Situation) string {
 	switch {
-	case !w.leader(m.Who) || w.decides(m.Who):
+	case !w.leader(m.Member) || w.decides(m.Member):
 		return "its leader reaches a majority"
 	case w.committed[m.Index] == m.Term:
 		return "it is committed"
@@ -269,7 +269,7 @@ func (w *oracle) checkStuck(m *explain.Situation) string {
 }
 
 func (w *oracle) checkOldTerm(m *explain.Situation) string {
-	if n := w.copies(m); w.leads[m.Who] <= m.Term || w.committed[m.Index] == m.Term || n < m.Quorum {
+	if n := w.copies(m); w.leads[m.Member] <= m.Term || w.committed[m.Index] == m.Term || n < m.Quorum {
 		return fmt.Sprintf("it is of this term, or committed, or has %d copies", n)
 	}
 	return ""
@@ -293,7 +293,7 @@ func (w *oracle) checkCommitted(m *explain.Situation) string {
 }
 
 func (w *oracle) checkApplied(m *explain.Situation) string {
-	if !w.applied[holding{m.Who, m.Index, m.Term}] {
+	if !w.applied[holding{m.Member, m.Index, m.Term}] {
 		return "it has not applied it"
 	}
 	return ""
@@ -316,16 +316,16 @@ func (w *oracle) checkStays(m *explain.Situation) string {
 	switch {
 	case w.committed[m.Index] != m.Term:
 		return "what stays was not committed"
-	case m.Value == m.Instead:
+	case m.Value == m.Replacement:
 		return "what was dropped is what stays"
 	}
 	return ""
 }
 
 func (w *oracle) checkDropped(m *explain.Situation) string {
-	x, ok := w.view.Members[m.Who-1].Raft.Entry(m.Index)
+	x, ok := w.view.Members[m.Member-1].Raft.Entry(m.Index)
 	switch {
-	case !w.had[holding{m.Who, m.Index, m.Term}]:
+	case !w.had[holding{m.Member, m.Index, m.Term}]:
 		return "its log never had it"
 	case ok && x.Term == m.Term:
 		return "its log has it"
@@ -379,14 +379,14 @@ func (w *oracle) checkHealed(*explain.Situation) string {
 }
 
 func (w *oracle) checkDown(m *explain.Situation) string {
-	if w.view.Members[m.Who-1].Up {
+	if w.view.Members[m.Member-1].Up {
 		return "it is up"
 	}
 	return ""
 }
 
 func (w *oracle) checkBack(m *explain.Situation) string {
-	if o := w.view.Members[m.Who-1]; !o.Up || w.leader(m.Who) || w.stands[m.Who] != (ballot{}) {
+	if o := w.view.Members[m.Member-1]; !o.Up || w.leader(m.Member) || w.stands[m.Member] != (ballot{}) {
 		return "it is down, or no follower any more"
 	} else if o.Incarnation < 2 {
 		return "it never ran before"
@@ -395,21 +395,21 @@ func (w *oracle) checkBack(m *explain.Situation) string {
 }
 
 func (w *oracle) checkVoteUsed(m *explain.Situation) string {
-	if v := w.view.Members[m.Who-1].Raft; v.Term == m.Term && (v.Vote == m.Other || v.Vote == raft.None) {
+	if v := w.view.Members[m.Member-1].Raft; v.Term == m.Term && (v.Vote == m.Peer || v.Vote == raft.None) {
 		return "its vote was free, or is that candidate's"
 	}
 	return ""
 }
 
 func (w *oracle) checkPaused(m *explain.Situation) string {
-	if o := w.view.Members[m.Who-1]; !o.Up || !o.Paused {
+	if o := w.view.Members[m.Member-1]; !o.Up || !o.Paused {
 		return "it runs, or is down"
 	}
 	return ""
 }
 
 func (w *oracle) checkSnapshot(m *explain.Situation) string {
-	flies := func(f transport.InFlight) bool { return f.Type == raft.MsgSnap && f.To == m.Who }
+	flies := func(f transport.InFlight) bool { return f.Type == raft.MsgSnap && f.To == m.Member }
 	if !slices.ContainsFunc(w.view.InFlight, flies) {
 		return "no snapshot is on its way"
 	}
@@ -417,7 +417,7 @@ func (w *oracle) checkSnapshot(m *explain.Situation) string {
 }
 
 func (w *oracle) checkInstalled(m *explain.Situation) string {
-	if w.installed[m.Who] == 0 {
+	if w.installed[m.Member] == 0 {
 		return "it has installed nothing"
 	}
 	return ""
@@ -425,7 +425,7 @@ func (w *oracle) checkInstalled(m *explain.Situation) string {
 
 func (w *oracle) checkMember(m *explain.Situation) string {
 	c := w.conf()
-	votes, learns := slices.Contains(c.Voters, m.Who), slices.Contains(c.Learners, m.Who)
+	votes, learns := slices.Contains(c.Voters, m.Member), slices.Contains(c.Learners, m.Member)
 	if votes != (m.Kind == explain.VoterAdded) || learns != (m.Kind == explain.LearnerAdded) {
 		return fmt.Sprintf("the configuration is %+v", *c)
 	}
@@ -433,7 +433,7 @@ func (w *oracle) checkMember(m *explain.Situation) string {
 }
 
 func (w *oracle) checkReading(m *explain.Situation) string {
-	if !w.leader(m.Who) {
+	if !w.leader(m.Member) {
 		return "it does not lead"
 	}
 	return w.checkAsked(m)

@@ -23,23 +23,23 @@ func (r *Reader) Read(s *Instant) Situation {
 		return g.withQuorum(m)
 	}
 	if s.Finished && s.Brief && s.Violation.Name == "" { // earlier events have already been reported
-		return r.Steady(s)
+		return r.SteadyState(s)
 	}
 	m, ok := r.violation(s)
 	if recent, new := r.latest(s); new && (!ok || recent.Event > m.Event && table[recent.Kind].rank >= faultRank) {
 		m, ok = recent, true
 	}
 	if !ok {
-		return r.Steady(s)
+		return r.SteadyState(s)
 	}
 	if late, ok := r.unaware(); ok && m.Kind == Healed {
-		m.Who, m.Other = late.Who, late.Other
+		m.Member, m.Peer = late.Member, late.Peer
 	}
 	return g.withQuorum(m)
 }
 
 // conclusion returns the outcome of a finished sequence of events: an invariant violation if there is one, otherwise
-// the latest situation in the highest band of ranks that has any.
+// the latest of the most important situations.
 func (r *Reader) conclusion(s *Instant) (Situation, bool) {
 	if !s.Finished {
 		return Situation{}, false
@@ -67,8 +67,8 @@ func (r *Reader) superseded(i int) bool {
 	return c != 0 && slices.ContainsFunc(r.notes[i+1:], func(n Situation) bool { return n.Client == c })
 }
 
-// Steady returns the operation in progress, or else the steady state of the cluster. It ignores recent events.
-func (r *Reader) Steady(s *Instant) Situation {
+// SteadyState returns the operation in progress, or else the steady state of the cluster. It ignores recent events.
+func (r *Reader) SteadyState(s *Instant) Situation {
 	r.follow(s)
 	if r.conn.Conf == nil {
 		return Situation{}
@@ -92,23 +92,23 @@ func (g *Connectivity) withQuorum(m Situation) Situation {
 	return m
 }
 
-// violation returns the first invariant violation. It is reported only as long as any other decisive situation, so that
-// its consequences can be seen afterwards. If an acknowledged write was lost, it returns LostWrite instead, which does
-// not expire and is displaced only by a later fault.
+// violation returns the first invariant violation. Like other decisive situations it expires, so that later events are
+// reported too. If an acknowledged write was lost, it returns LostWrite instead, which is reported until the next
+// fault.
 func (r *Reader) violation(s *Instant) (Situation, bool) {
 	if s.Violation.Name == "" {
 		return Situation{}, false
 	}
 	if m, ok := r.lostWrite(s); ok {
 		m.Violation, m.Event = s.Violation, s.Violation.Event
-		m.Suspect = r.blames(s, &m)
+		m.Diagnosis = r.diagnosis(s, &m)
 		return m, true
 	}
 	m := Situation{Kind: InvariantViolated, Violation: s.Violation, Event: s.Violation.Event}
 	if e := s.Event(m.Event); e != nil && !s.Finished && s.Now-e.At > r.lifetime(s, &m) {
 		return Situation{}, false
 	}
-	m.Suspect = r.blames(s, &m)
+	m.Diagnosis = r.diagnosis(s, &m)
 	return m, true
 }
 
@@ -127,7 +127,7 @@ func (r *Reader) latest(s *Instant) (Situation, bool) {
 		if told && (!found || table[n.Kind].rank > table[best.Kind].rank) {
 			best, found = *n, true
 		}
-		if table[n.Kind].rank == faultRank || n.Kind == Restarted && r.conn.IsMember(n.Who) { // earlier notes are obsolete
+		if table[n.Kind].rank == faultRank || n.Kind == Restarted && r.conn.IsMember(n.Member) { // earlier notes are obsolete
 			break
 		}
 	}
@@ -138,7 +138,7 @@ func (r *Reader) latest(s *Instant) (Situation, bool) {
 // are shown once the decisive one that outranked them has expired.
 func (r *Reader) lifetime(s *Instant, n *Situation) clock.Time {
 	switch {
-	case n.Kind.Decisive():
+	case n.Kind.IsDecisive():
 		return linger * flight(s.View)
 	case n.Kind == WatchEvent: // it immediately follows the commit
 		return horizon(s.View)
@@ -151,22 +151,22 @@ func (r *Reader) holds(n *Situation) bool {
 	g := &r.conn
 	switch n.Kind {
 	case Elected:
-		m := g.Member(n.Who)
+		m := g.Member(n.Member)
 		return m != nil && m.IsLeader() && m.Raft.Term == n.Term &&
 			granted(m) >= g.Quorum // the voters may have changed since
 	case Crashed:
-		m := g.Member(n.Who)
+		m := g.Member(n.Member)
 		return m != nil && !m.Up && len(m.Disk.Files) > 0 // a member with a wiped disk has kept nothing
 	case PowerLost, Stopped, AlreadyBootstrapped, PeersUnreachable, NotAMember:
-		return !g.Running(n.Who)
+		return !g.Running(n.Member)
 	case AlreadyVoted:
 		return r.late(n)
 	case Restarted, RestartedEmpty, WALRepaired:
-		return g.Running(n.Who) && g.Member(n.Who).Raft.Role == raft.Follower
+		return g.Running(n.Member) && g.Member(n.Member).Raft.Role == raft.Follower
 	case ClusterIDMismatch:
-		return n.Who != raft.None && g.foreign(n.Who) == n.Who
+		return n.Member != raft.None && g.foreign(n.Member) == n.Member
 	case Paused:
-		m := g.Member(n.Who)
+		m := g.Member(n.Member)
 		return m != nil && m.Paused
 	case Committed:
 		l := g.leaderWith(n)
@@ -177,11 +177,11 @@ func (r *Reader) holds(n *Situation) bool {
 	case Healed:
 		return g.fullyConnected()
 	case LearnerAdded:
-		return g.IsLearner(n.Who)
+		return g.IsLearner(n.Member)
 	case VoterAdded:
-		return g.IsVoter(n.Who)
+		return g.IsVoter(n.Member)
 	case MemberRemoved:
-		return !g.IsMember(n.Who)
+		return !g.IsMember(n.Member)
 	case LockAcquired:
 		return g.has(n.Client, n.Value.Key)
 	case ClientPaused, ClientResumed:
@@ -231,7 +231,7 @@ func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 			continue
 		}
 		if m.Disk.Slow() && m.Raft.DurableIndex < o.Index && !v.IsZero() {
-			return Situation{Kind: SlowDisk, Who: m.ID, Client: o.Client(), Value: v, Term: o.Term, Index: o.Index}, true
+			return Situation{Kind: SlowDisk, Member: m.ID, Client: o.Client(), Value: v, Term: o.Term, Index: o.Index}, true
 		}
 	}
 	return Situation{}, false
@@ -246,7 +246,7 @@ func (r *Reader) campaign() (Situation, bool) {
 		cand.Raft.Role == raft.Candidate && cand.Raft.Term <= g.Leader.Raft.Term) {
 		return Situation{}, false
 	}
-	m := Situation{Kind: Campaign, Who: cand.ID, Term: cand.Raft.Term}
+	m := Situation{Kind: Campaign, Member: cand.ID, Term: cand.Raft.Term}
 	if cand.Raft.Role == raft.PreCandidate {
 		m.Kind, m.Term = PreVote, cand.Raft.Term+1
 		// If its requests were lost, the next timeout decides.
@@ -255,7 +255,7 @@ func (r *Reader) campaign() (Situation, bool) {
 		return m, g.CanCommit || g.MaxConnected >= g.Quorum && !unheard
 	}
 	if rival := g.rival(cand); rival != raft.None && g.split(cand.Raft.Term) {
-		m.Kind, m.Other = SplitVote, rival
+		m.Kind, m.Peer = SplitVote, rival
 	}
 	return m, true
 }
@@ -266,13 +266,13 @@ func (r *Reader) unaware() (Situation, bool) {
 	g := &r.conn
 	cand := g.candidate()
 	if cand == nil || !g.CanCommit || !g.fullyConnected() || cand.Raft.Term > g.Leader.Raft.Term ||
-		g.silence(g.Leader, cand) != Heard {
+		g.heartbeatFault(g.Leader, cand) != NoHeartbeatFault {
 		return Situation{}, false
 	}
 	fresh := slices.ContainsFunc(r.notes, func(n Situation) bool { return n.Kind == Healed })
 	// No rejection has arrived, so its requests were lost.
 	unheard := !g.votesInFlight(cand) && granted(cand) == len(cand.Raft.Votes)
-	return Situation{Kind: Healed, Who: cand.ID, Other: g.Leader.ID}, fresh || unheard
+	return Situation{Kind: Healed, Member: cand.ID, Peer: g.Leader.ID}, fresh || unheard
 }
 
 // candidate returns the campaigning member most likely to win, or nil. Candidates rank above pre-candidates.
@@ -325,11 +325,11 @@ func (r *Reader) write(s *Instant) (Situation, bool) {
 		if !ok || s.View.Committed(&entry) { // a restarted leader's commit index may lag
 			break
 		}
-		v := r.Written(s.View, &entry)
+		v := r.WriteOf(s.View, &entry)
 		if v.IsZero() {
 			continue
 		}
-		m := Situation{Kind: Replicating, Who: leader.ID, Value: v, Term: entry.Term, Index: i}
+		m := Situation{Kind: Replicating, Member: leader.ID, Value: v, Term: entry.Term, Index: i}
 		switch {
 		case !g.CanCommit:
 			m.Kind = CommitBlocked
@@ -356,11 +356,11 @@ func (r *Reader) unproposed(s *Instant) (Situation, bool) {
 	for i := len(s.View.Ops) - 1; i >= 0; i-- {
 		o := s.View.Ops[i]
 		if v := ValueOf(o); o.State == api.OpPending && o.Index == 0 && o.Parent == 0 && !v.IsZero() {
-			m := Situation{Kind: WriteRequested, Client: o.Client(), Who: o.Via, Value: v}
+			m := Situation{Kind: WriteRequested, Client: o.Client(), Member: o.Via, Value: v}
 			if r.cannotForward(o.Via) {
 				m.Kind = AwaitingLeader
 			} else if to := r.conn.lostProposal(s, o); to != raft.None {
-				m.Kind, m.Other = ProposalLost, to
+				m.Kind, m.Peer = ProposalLost, to
 			}
 			return m, true
 		}
@@ -375,7 +375,7 @@ func (r *Reader) LeaderlessWrite(s *Instant) (Situation, bool) {
 		return Situation{}, false
 	}
 	m, ok := r.unproposed(s)
-	return m, ok && r.conn.Running(m.Who)
+	return m, ok && r.conn.Running(m.Member)
 }
 
 // cannotForward reports whether the member via is disconnected from a working leader.
@@ -388,14 +388,14 @@ func (r *Reader) cannotForward(via raft.ID) bool {
 func (r *Reader) transfer(s *Instant) (Situation, bool) {
 	for i := range s.View.InFlight {
 		if f := &s.View.InFlight[i]; f.Type == raft.MsgSnap {
-			return Situation{Kind: SnapshotSending, Who: f.To, Other: f.From}, true
+			return Situation{Kind: SnapshotSending, Member: f.To, Peer: f.From}, true
 		}
 	}
 	lead := r.conn.Leader
 	for i := len(s.View.Ops) - 1; lead != nil && lead.Raft.Reads.Pending > 0 && i >= 0; i-- {
 		if o := s.View.Ops[i]; o.Kind() == opcode.ClientGet && o.State == api.OpPending && o.Parent == 0 {
 			key := Value{Key: string(o.Key()), Range: o.End() != nil}
-			return Situation{Kind: ReadIndexPending, Who: lead.ID, Client: o.Client(), Value: key}, true
+			return Situation{Kind: ReadIndexPending, Member: lead.ID, Client: o.Client(), Value: key}, true
 		}
 	}
 	return Situation{}, false
@@ -405,27 +405,27 @@ func (r *Reader) transfer(s *Instant) (Situation, bool) {
 func (g *Connectivity) steadyState() Situation {
 	switch {
 	case g.CanCommit && g.StaleLeader != nil:
-		m := Situation{Kind: TwoLeaders, Who: g.Leader.ID, Other: g.StaleLeader.ID}
+		m := Situation{Kind: TwoLeaders, Member: g.Leader.ID, Peer: g.StaleLeader.ID}
 		if g.StaleLeader.Raft.Term == g.Leader.Raft.Term { // only possible if a safety rule is disabled
 			m.Term = g.Leader.Raft.Term
 		}
 		return m
 	case len(g.Conf.VotersOutgoing) > 0 && g.CanCommit:
-		return Situation{Kind: JointConsensus, Who: g.Leader.ID}
+		return Situation{Kind: JointConsensus, Member: g.Leader.ID}
 	case !g.CanCommit && g.MaxConnected < g.Quorum:
 		return Situation{Kind: NoQuorum, N: g.MaxConnected, Partitioned: g.Groups > 1 && g.MaxConnected > 0}
 	case !g.CanCommit && g.Leader != nil && g.Running(g.Leader.ID):
-		return Situation{Kind: LeaderWithoutQuorum, Who: g.Leader.ID}
+		return Situation{Kind: LeaderWithoutQuorum, Member: g.Leader.ID}
 	case !g.CanCommit && g.StaleLeader != nil && g.Running(g.StaleLeader.ID):
-		return Situation{Kind: LeaderWithoutQuorum, Who: g.StaleLeader.ID}
+		return Situation{Kind: LeaderWithoutQuorum, Member: g.StaleLeader.ID}
 	case !g.CanCommit && g.Groups > 1:
 		return Situation{Kind: Partitioned, N: g.Groups}
 	case !g.CanCommit:
 		return Situation{Kind: NoLeader}
 	case g.Groups > 1:
-		return Situation{Kind: Partitioned, N: g.Groups, Who: g.Leader.ID}
+		return Situation{Kind: Partitioned, N: g.Groups, Member: g.Leader.ID}
 	case g.full():
-		return Situation{Kind: NoSpace, Who: g.Leader.ID}
+		return Situation{Kind: NoSpace, Member: g.Leader.ID}
 	}
 	if m, ok := g.twoHolders(); ok {
 		return m
@@ -438,10 +438,10 @@ func (g *Connectivity) steadyState() Situation {
 	}
 	for _, m := range g.View.Members {
 		if g.foreign(m.ID) != raft.None {
-			return Situation{Kind: ClusterIDMismatch, Who: m.ID}
+			return Situation{Kind: ClusterIDMismatch, Member: m.ID}
 		}
 	}
-	return Situation{Kind: Leading, Who: g.Leader.ID}
+	return Situation{Kind: Leading, Member: g.Leader.ID}
 }
 
 // full reports whether the NOSPACE alarm is active.

@@ -110,7 +110,7 @@ func (w *oracle) checkDeadlock(m *explain.Situation) string {
 			return o.Client() == client && o.LockName() == name && o.Contender.Active() && (w.locks[o.ID] == client) == held
 		})
 	}
-	a, b := m.Value.Key, m.Instead.Key
+	a, b := m.Value.Key, m.Replacement.Key
 	first, second := has(m.Client, a, true) && has(m.Client, b, false), has(m.N, b, true) && has(m.N, a, false)
 	if m.Client == m.N || !first || !second {
 		return fmt.Sprint("they do not wait for each other: ", w.locks)

@@ -17,17 +17,17 @@ import (
 func (r *Reader) noteResponse(s *Instant, e *event.Event) {
 	o := find(s.View, e.Op)
 	// the client retried after this response
-	if o == nil || o.Parent != 0 || o.State == api.OpPending || o.Returned != e.At {
+	if o == nil || o.Parent != 0 || o.State == api.OpPending || o.ReturnTime != e.At {
 		return
 	}
-	m := Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
+	m := Situation{Client: o.Client(), Member: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
 	switch {
 	case o.Kind() == opcode.ClientGet:
 		r.describeRead(s, o, &m)
 	case o.Txn != nil && o.Txn.FailedCompare != nil:
 		m.Kind, m.Value = CompareFailed, Value{Key: string(o.Txn.FailedCompare.Compare.Key)}
 	case o.Mode() == api.ConfChange && o.State == api.OpFailed:
-		m.Kind, m.Who = rejectedConfChange(o)
+		m.Kind, m.Member = rejectedConfChange(o)
 	case m.Value.IsZero():
 	case o.State == api.OpDone:
 		m.Kind = WriteAcknowledged
@@ -125,7 +125,7 @@ func unseen(v *state.View, write, read *api.Op) bool {
 func newer(v *state.View, read *api.Op) *api.Op {
 	for _, w := range v.Ops {
 		done := w.State == api.OpDone && w.ReturnEvent < read.ReturnEvent && unseen(v, w, read)
-		if done && !ValueTo(w, read.Key()).IsZero() {
+		if done && !ValueForKey(w, read.Key()).IsZero() {
 			return w
 		}
 	}
@@ -187,7 +187,7 @@ func (r *Reader) noteChange(e *event.Event, x *fault.Change) {
 // noteFault records a fault that affected the members of x.
 func (r *Reader) noteFault(e *event.Event, x *fault.Change, kind Kind) {
 	if len(x.Members) > 0 {
-		r.note(e, Situation{Kind: kind, Who: x.Members[0], N: len(x.Members), All: setOfSeveral(x.Members)})
+		r.note(e, Situation{Kind: kind, Member: x.Members[0], N: len(x.Members), Affected: setOfSeveral(x.Members)})
 	}
 }
 
@@ -199,10 +199,10 @@ func (r *Reader) noteStart(e *event.Event, x *fault.Change) {
 		switch o := r.conn.Member(id); {
 		case o == nil:
 		case o.JoinRejected():
-			r.note(e, Situation{Kind: downKind(o), Who: id})
+			r.note(e, Situation{Kind: downKind(o), Member: id})
 			return
 		case o.DownWithError():
-			r.note(e, Situation{Kind: Stopped, Who: id, Uncertain: x.ReplacedData}) // its own disk is intact
+			r.note(e, Situation{Kind: Stopped, Member: id, Uncertain: x.ReplacedData}) // its own disk is intact
 			return
 		case o.Incarnation < 2:
 		default:
@@ -211,7 +211,7 @@ func (r *Reader) noteStart(e *event.Event, x *fault.Change) {
 	}
 	switch {
 	case e.Note.Code == event.NewClusterBootstrapped:
-		r.note(e, Situation{Kind: ClusterIDMismatch, Who: e.Note.Member})
+		r.note(e, Situation{Kind: ClusterIDMismatch, Member: e.Note.Member})
 	case len(again) > 0:
 		r.noteRestart(e, again)
 	}
@@ -232,10 +232,10 @@ func downKind(m *state.MemberView) Kind {
 
 // noteRestart records restarted members and, for a single member, the state in which it found its disk.
 func (r *Reader) noteRestart(e *event.Event, again []raft.ID) {
-	m := Situation{Kind: Restarted, Who: again[0]}
+	m := Situation{Kind: Restarted, Member: again[0]}
 	switch {
 	case len(again) > 1:
-		m.N, m.All = len(again), setOfSeveral(again)
+		m.N, m.Affected = len(again), setOfSeveral(again)
 	case e.Note.Code == event.StartedEmpty:
 		m.Kind = RestartedEmpty
 	case e.Note.Code == event.WALTailRepaired:

@@ -160,7 +160,7 @@ func (d *Milestones) noteTrace(e *event.Event, f *raft.TraceEvent) {
 			d.logged[f.Index] = append(d.logged[f.Index], logged{f.Term, w})
 		}
 	case raft.TraceCommit:
-		for i := raft.Index(f.Old) + 1; f.Of > 0 && i <= f.Index; i++ {
+		for i := raft.Index(f.Aux) + 1; f.Total > 0 && i <= f.Index; i++ {
 			if w := d.at(f.Term, i); w != nil {
 				d.add(e, milestone{kind: Committed, value: w.value, n: w.n})
 			}
@@ -207,7 +207,7 @@ func (d *Milestones) noteRequest(e *event.Event) {
 		return
 	}
 	v := ValueOf(&api.Op{Request: asked})
-	if !v.IsZero() && !v.If { // events do not record whether a comparison succeeded
+	if !v.IsZero() && !v.Conditional { // events do not record whether a comparison succeeded
 		d.asked[v]++
 		d.writes[e.Op] = &write{value: v, n: d.asked[v]}
 	}
@@ -236,12 +236,12 @@ func (d *Milestones) noteResponse(e *event.Event) {
 
 // Divergence is a milestone that occurred in only one of two runs.
 type Divergence struct {
-	Kind  Kind // Nothing if the runs have not diverged
-	Who   raft.ID
-	Value Value
-	At    clock.Time
-	Right bool    // whether it occurred in the second run
-	Other raft.ID // for Elected, the other run's leader at that time
+	Kind     Kind // Nothing if the runs have not diverged
+	Member   raft.ID
+	Value    Value
+	At       clock.Time
+	InSecond bool    // whether it occurred in the second run
+	Peer     raft.ID // for Elected, the other run's leader at that time
 }
 
 // FindDivergence returns the first point at which two runs diverge, as far as is known at time now. Milestones that
@@ -249,7 +249,7 @@ type Divergence struct {
 func FindDivergence(left, right *Milestones, now, tolerance clock.Time) Divergence {
 	p := left.without(right, now, tolerance)
 	if q := right.without(left, now, tolerance); p.Kind == Nothing || q.Kind != Nothing && q.At < p.At {
-		p, p.Right = q, q.Kind != Nothing
+		p, p.InSecond = q, q.Kind != Nothing
 	}
 	return p
 }
@@ -275,7 +275,7 @@ func (d *Milestones) without(other *Milestones, now, tolerance clock.Time) Diver
 			rival = other.leader(x.n, min(until, now))
 		}
 		if rival != raft.None && rival != x.who || now > until || until == x.at {
-			return Divergence{Kind: x.kind, Who: x.who, Value: x.value, At: x.at, Other: rival}
+			return Divergence{Kind: x.kind, Member: x.who, Value: x.value, At: x.at, Peer: rival}
 		}
 	}
 	return Divergence{}
@@ -293,9 +293,9 @@ func (d *Milestones) leader(n int, by clock.Time) raft.ID {
 
 // Comparison describes two runs at the same simulated time. Index 0 is the left run and index 1 the right.
 type Comparison struct {
-	Situations [2]Situation
-	Violated   [2]string // name of the violated invariant, or ""
-	Divergence Divergence
-	Lost       Situation // a write acknowledged in both runs and lost in one; zero if none
-	InRight    bool      // whether it was lost in the right run
+	Situations   [2]Situation
+	Violated     [2]string // name of the violated invariant, or ""
+	Divergence   Divergence
+	Lost         Situation // a write acknowledged in both runs and lost in one; zero if none
+	LostInSecond bool      // whether it was lost in the right run
 }

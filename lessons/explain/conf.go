@@ -9,7 +9,7 @@ import (
 func (g *Connectivity) confOf(m *Situation) *raft.ConfState {
 	switch m.Kind {
 	case PreVote, Campaign, SplitVote, Elected:
-		if c := g.Member(m.Who); c != nil && len(c.Raft.Conf.Voters) > 0 {
+		if c := g.Member(m.Member); c != nil && len(c.Raft.Conf.Voters) > 0 {
 			return &c.Raft.Conf
 		}
 	}

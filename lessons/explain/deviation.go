@@ -26,7 +26,7 @@ func DeviationFromEtcd(v *state.View) Deviation {
 func heartbeatsDelayed(v *state.View, m *state.MemberView) bool {
 	t := &v.Config.Timing
 	tolerance := t.Ticks(t.ElectionMin - t.Heartbeat)
-	late := m.Paused || m.Disk.SlowerBy(tolerance)
+	late := m.Paused || m.Disk.SlowerThan(tolerance)
 	for id := raft.ID(1); int(id) <= len(v.Members); id++ {
 		if id != m.ID {
 			l := v.Links.At(m.ID, id)

@@ -7,4 +7,4 @@
 // Start reading at situation.go, then choose.go. Causal explanations begin in why.go.
 package explain
 
-//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Kind,Reason,Statement,Cause,Silence -output names_string.go
+//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Kind,Reason,Statement,Cause,HeartbeatFault -output names_string.go

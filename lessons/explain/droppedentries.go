@@ -10,20 +10,20 @@ import (
 
 // DroppedEntry is an entry that was truncated from a member's log.
 type DroppedEntry struct {
-	Who   raft.ID
-	Event uint64 // ID of the event that truncated it
+	Member raft.ID
+	Event  uint64 // ID of the event that truncated it
 	raft.Entry
 }
 
-// Dropped returns the recently truncated entries, newest first, with at most one per member and index.
-func (r *Reader) Dropped(s *Instant) (out []DroppedEntry) {
+// DroppedEntries returns the recently truncated entries, newest first, with at most one per member and index.
+func (r *Reader) DroppedEntries(s *Instant) (out []DroppedEntry) {
 	for id := s.Pos; s.Event != nil && id > 0 && s.Pos-id < lookBack; id-- {
 		e := s.Event(id)
 		if e == nil || e.HasChange(fault.Restored) || e.HasChange(fault.Reinitialized) { // the logs were replaced
 			break
 		}
 		for _, gone := range e.DroppedEntries {
-			known := func(t DroppedEntry) bool { return t.Who == e.Member && t.Index == gone.Index }
+			known := func(t DroppedEntry) bool { return t.Member == e.Member && t.Index == gone.Index }
 			if !slices.ContainsFunc(out, known) {
 				out = append(out, DroppedEntry{e.Member, id, gone})
 			}
@@ -32,9 +32,9 @@ func (r *Reader) Dropped(s *Instant) (out []DroppedEntry) {
 	return out
 }
 
-// Waiting returns the uncommitted write that may still be committed. If there are several, it returns the one stored on
-// the most voters. It does not require a leader.
-func (r *Reader) Waiting(s *Instant) (Situation, bool) {
+// PendingWrite returns the uncommitted write that may still be committed. If there are several, it returns the one
+// stored on the most voters. It does not require a leader.
+func (r *Reader) PendingWrite(s *Instant) (Situation, bool) {
 	r.follow(s)
 	best, most := Situation{}, 0
 	for _, m := range s.View.Members {
@@ -46,13 +46,13 @@ func (r *Reader) Waiting(s *Instant) (Situation, bool) {
 			if !ok || r.decided(i) {
 				break
 			}
-			v := r.Written(s.View, &e)
+			v := r.WriteOf(s.View, &e)
 			if v.IsZero() || opOf(s.View, e.Term, i) == nil { // no client waits for it
 				continue
 			}
 			w := Situation{Kind: Replicating, Value: v, Term: e.Term, Index: i}
 			row := r.Replicas(&w).Rows[0]
-			if n := row.Yes.Len(); n > most || n == most && n > 0 && e.Term > best.Term {
+			if n := row.Granted.Len(); n > most || n == most && n > 0 && e.Term > best.Term {
 				best, most = w, n
 			}
 		}
@@ -60,7 +60,7 @@ func (r *Reader) Waiting(s *Instant) (Situation, bool) {
 	return best, most > 0
 }
 
-// newest is the number of entries that Waiting examines at the end of each log.
+// newest is the number of entries that PendingWrite examines at the end of each log.
 const newest = 64
 
 // decided reports whether an entry is committed at index i.
@@ -89,7 +89,7 @@ func (r *Reader) Replicas(m *Situation) Tally {
 		}
 		e, ok := o.Raft.Entry(m.Index)
 		if ok && e.Term == m.Term && (!g.FsyncEnabled() || g.OnDisk(o, m.Index)) {
-			row.Yes.add(id)
+			row.Granted.add(id)
 		}
 	})
 }

@@ -31,9 +31,9 @@ func TestWaitingAndDropped(t *testing.T) {
 			}
 		}
 		sc := &explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event}
-		m, _ := r.Waiting(sc)
+		m, _ := r.PendingWrite(sc)
 		seats := r.Replicas(&m)
-		return sc, m, seats.Rows[0].Yes.All()
+		return sc, m, seats.Rows[0].Granted.All()
 	}
 	_, m, who := look("campaign n1; run 200ms; partition n1,n2; put x 1 --via n1; run 60ms")
 	if m.Value.Value != "1" || len(who) != 2 {
@@ -47,7 +47,7 @@ func TestWaitingAndDropped(t *testing.T) {
 	if !m.Value.IsZero() {
 		t.Errorf("%v waits, though x=2 is committed in its place", m.Value)
 	}
-	if thrown := r.Dropped(sc); len(thrown) != 2 || thrown[0].Who+thrown[1].Who != 3 {
+	if thrown := r.DroppedEntries(sc); len(thrown) != 2 || thrown[0].Member+thrown[1].Member != 3 {
 		t.Errorf("%v were truncated, want x=1 of n1 and of n2", thrown)
 	}
 }

@@ -15,8 +15,8 @@ import (
 // Electability predicts whether a member can win its next election, and with whose votes, assuming that no other member
 // campaigns and nothing else changes. For a candidate, the prediction is about its current term.
 type Electability struct {
-	Who     raft.ID
-	Wins    bool
+	Member  raft.ID
+	CanWin  bool
 	Votes   Members     // the members whose votes it has or can get, itself included
 	Blocker VoteBlocker // why it cannot win
 }
@@ -24,7 +24,8 @@ type Electability struct {
 // VoteBlocker is the reason why a member does not get a vote or does not start a campaign.
 type VoteBlocker uint8
 
-// The blockers. Those of the candidate precede those of voters, and within each group the most informative is first.
+// VoteBlocker values. Conditions on the candidate come first, followed by conditions on a voter. If several apply, the
+// one with the lowest value is reported.
 const (
 	NotBlocked         VoteBlocker = iota
 	BlockedByClock                 // its clock is stopped, so its election timer never expires
@@ -57,7 +58,7 @@ func (g *Connectivity) electability(c *state.MemberView) Electability {
 		term = c.Raft.Term
 	}
 	out := g.attempt(c, term, 0)
-	if out.Wins || campaigning && out.Blocker == VoterAlreadyVoted {
+	if out.CanWin || campaigning && out.Blocker == VoterAlreadyVoted {
 		return out
 	}
 	for _, m := range g.View.Members { // it will learn of later terms
@@ -75,23 +76,23 @@ const maxAttempts = 10
 
 // attempt predicts whether c wins term after the given number of failed campaigns.
 func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, failed int) Electability {
-	out := Electability{Who: c.ID}
-	asks := g.campaignTime(c)
+	out := Electability{Member: c.ID}
+	requestTime := g.campaignTime(c)
 	var against [numBlockers]int
 	for _, v := range g.View.Members {
 		if !isVoter(&c.Raft.Conf, v.ID) {
 			continue
 		}
-		h := g.voterBlocker(c, v, term, asks, failed)
+		h := g.voterBlocker(c, v, term, requestTime, failed)
 		if h == NotBlocked {
 			out.Votes.add(v.ID)
 		}
 		against[h]++
 	}
-	if out.Blocker = g.candidateBlocker(c, asks); out.Blocker != NotBlocked {
+	if out.Blocker = g.candidateBlocker(c, requestTime); out.Blocker != NotBlocked {
 		return out
 	}
-	if out.Wins = g.isQuorum(&c.Raft.Conf, &out.Votes); out.Wins {
+	if out.CanWin = g.isQuorum(&c.Raft.Conf, &out.Votes); out.CanWin {
 		return out
 	}
 	out.Blocker = VoterUnreachable
@@ -106,12 +107,13 @@ func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, failed int) 
 
 // Evidence returns c as one line of an Explanation.
 func (c *Electability) Evidence() Evidence {
-	p := Evidence{Mark: Holds, Statement: CanWin, Who: c.Who, Members: c.Votes}
-	if !c.Wins {
+	p := Evidence{Mark: Holds, Statement: CanWin, Member: c.Member, Members: c.Votes}
+	if !c.CanWin {
 		p.Mark = Fails
 		p.Statement = [numBlockers]Statement{
 			BlockedByClock: TimerStopped, BlockedByDisk: DiskStalled, CandidateHasLeader: HasLeader,
-			LogTooOld: LogBehind, VoterAlreadyVoted: VotesTaken, VoterHasLeader: VotersHaveLeader, VoterUnreachable: TooFewVotes,
+			LogTooOld: LogBehind, VoterAlreadyVoted: VotesAlreadyCast, VoterHasLeader: VotersHaveLeader,
+			VoterUnreachable: TooFewVotes,
 		}[c.Blocker]
 	}
 	return p
@@ -144,24 +146,24 @@ func (g *Connectivity) campaignTime(c *state.MemberView) clock.Time {
 	if c.Raft.Role == raft.Candidate || g.isTransferee(c) {
 		return g.View.At
 	}
-	asks := g.View.At
+	requestTime := g.View.At
 	if c.Raft.Role == raft.Follower {
-		asks = g.after(c, max(asks, c.Disk.BusyUntil), max(1, c.Raft.Timeout-c.Raft.Elapsed))
+		requestTime = g.after(c, max(requestTime, c.Disk.BusyUntil), max(1, c.Raft.Timeout-c.Raft.Elapsed))
 	}
-	if last := g.lastTimerReset(c); last > 0 && (last <= asks || c.Raft.Role == raft.PreCandidate) {
+	if last := g.lastTimerReset(c); last > 0 && (last <= requestTime || c.Raft.Role == raft.PreCandidate) {
 		return g.after(c, last, c.Raft.Timeout)
 	}
-	return asks
+	return requestTime
 }
 
 // candidateBlocker returns the reason why c will not request votes, or NotBlocked.
-func (g *Connectivity) candidateBlocker(c *state.MemberView, asks clock.Time) VoteBlocker {
+func (g *Connectivity) candidateBlocker(c *state.MemberView, requestTime clock.Time) VoteBlocker {
 	switch {
-	case asks == never, g.after(c, g.View.At, 1) == never && !g.votesInFlight(c):
+	case requestTime == never, g.after(c, g.View.At, 1) == never && !g.votesInFlight(c):
 		return BlockedByClock
 	case g.tooSlow(c) && !(c.Raft.Role == raft.Candidate && g.votesInFlight(c)):
 		return BlockedByDisk
-	case c.Raft.Role != raft.Candidate && g.nextHeartbeat(c) <= asks && !g.isTransferee(c):
+	case c.Raft.Role != raft.Candidate && g.nextHeartbeat(c) <= requestTime && !g.isTransferee(c):
 		return CandidateHasLeader
 	}
 	return NotBlocked
@@ -210,13 +212,16 @@ func (g *Connectivity) held(c, v *state.MemberView) bool {
 		takes > 0 && takes >= g.after(c, g.View.At, g.timing().ElectionMax)-g.View.At
 }
 
-// voterBlocker returns the reason why v would reject a vote request that c sends for term at time asks or later, or
-// NotBlocked (Raft §5.2, §5.4.1).
-func (g *Connectivity) voterBlocker(c, v *state.MemberView, term raft.Term, asks clock.Time, failed int) VoteBlocker {
+// voterBlocker returns the reason why voter v would reject a vote request from candidate c for the given term, or
+// NotBlocked if v would grant it (Raft §5.2, §5.4.1). requestTime is the earliest time at which c sends the request,
+// and failed is the number of c's earlier failed campaigns.
+func (g *Connectivity) voterBlocker(
+	c, v *state.MemberView, term raft.Term, requestTime clock.Time, failed int,
+) VoteBlocker {
 	campaigning := c.Raft.Role == raft.Candidate
 	o := &v.Raft
 	switch {
-	case v == c, campaigning && g.given(c, v):
+	case v == c, campaigning && g.voteGranted(c, v):
 		return NotBlocked
 	case !g.Connected(c.ID, v.ID) && !g.requestDelivered(c, v), g.tooSlow(v), knowsRemoved(v, c), g.held(c, v):
 		return VoterUnreachable
@@ -224,14 +229,14 @@ func (g *Connectivity) voterBlocker(c, v *state.MemberView, term raft.Term, asks
 		return LogTooOld
 	case term < o.Term, term == o.Term && o.Vote != c.ID && (o.Vote != raft.None || o.Lead != raft.None):
 		return VoterAlreadyVoted
-	case term > o.Term && g.inLease(c, v, asks, failed):
+	case term > o.Term && g.inLease(c, v, requestTime, failed):
 		return VoterHasLeader
 	}
 	return NotBlocked
 }
 
-// given reports whether v's vote for c has been counted or is on the way.
-func (g *Connectivity) given(c, v *state.MemberView) bool {
+// voteGranted reports whether v's vote for c has been counted or is on the way.
+func (g *Connectivity) voteGranted(c, v *state.MemberView) bool {
 	yes := func(m *transport.Message) bool {
 		return m.Type == raft.MsgVoteResp && m.From == v.ID && m.To == c.ID && m.Term == c.Raft.Term && !m.Reject
 	}
@@ -254,7 +259,7 @@ func (g *Connectivity) requestDelivered(c, v *state.MemberView) bool {
 }
 
 // inLease reports whether v would ignore c's request because it has heard from a leader within the election timeout.
-func (g *Connectivity) inLease(c, v *state.MemberView, asks clock.Time, failed int) bool {
+func (g *Connectivity) inLease(c, v *state.MemberView, requestTime clock.Time, failed int) bool {
 	switch {
 	case v.Raft.Lease == 0, g.isTransferee(c):
 		return false
@@ -270,11 +275,11 @@ func (g *Connectivity) inLease(c, v *state.MemberView, asks clock.Time, failed i
 	if free > g.View.At && free != never {
 		free += g.timing().Tick // a tick that is due now may not have fired yet
 	}
-	if free <= asks {
-		return g.nextHeartbeat(v) <= asks
+	if free <= requestTime {
+		return g.nextHeartbeat(v) <= requestTime
 	}
-	asks = g.after(c, asks, failed*c.Raft.Timeout)
-	return free > asks || g.nextHeartbeat(v) <= asks || g.nextHeartbeat(c) <= asks
+	requestTime = g.after(c, requestTime, failed*c.Raft.Timeout)
+	return free > requestTime || g.nextHeartbeat(v) <= requestTime || g.nextHeartbeat(c) <= requestTime
 }
 
 // isTransferee reports whether leadership is being transferred to the member, in which case voters do not ignore its
@@ -308,7 +313,7 @@ func (g *Connectivity) behind(a, b *raft.View) bool {
 	switch x, y := a.LastTerm(), b.LastTerm(); {
 	case !c.On(config.RuleLogCheck):
 		return false
-	case x != y && c.On(config.RuleLastTermFirst):
+	case x != y && c.On(config.RuleCompareLastTerm):
 		return x < y
 	}
 	return a.Last < b.Last

@@ -132,7 +132,7 @@ func compare(c *cluster.Cluster, seen map[explain.VoteBlocker]int) error {
 	v := c.View()
 	g := explain.ConnectivityOf(v)
 	for _, chance := range g.Electabilities() {
-		f := future{chance: chance, start: v, stood: v.Members[chance.Who-1].Raft.Term}
+		f := future{chance: chance, start: v, stood: v.Members[chance.Member-1].Raft.Term}
 		if err := f.live(c); err != nil {
 			return fmt.Errorf("blocker %d: event %d at %v: %w\n%+v", chance.Blocker, v.Event, v.At, err, chance)
 		}
@@ -172,21 +172,21 @@ func (f *future) live(c *cluster.Cluster) (err error) {
 		f.look(&e)
 	}
 	switch {
-	case f.changed == "" && f.won && f.chance.Wins && f.refusal != raft.None:
-		return fmt.Errorf("n%d wins, but n%d, which was predicted to vote for it, does not", f.chance.Who, f.refusal)
-	case f.changed != "" || f.won == f.chance.Wins:
+	case f.changed == "" && f.won && f.chance.CanWin && f.refusal != raft.None:
+		return fmt.Errorf("n%d wins, but n%d, which was predicted to vote for it, does not", f.chance.Member, f.refusal)
+	case f.changed != "" || f.won == f.chance.CanWin:
 		return nil
 	case f.won:
-		return fmt.Errorf("n%d wins at %v, but was predicted to lose", f.chance.Who, w.Now())
+		return fmt.Errorf("n%d wins at %v, but was predicted to lose", f.chance.Member, w.Now())
 	}
-	return fmt.Errorf("n%d does not win until %v, but was predicted to win", f.chance.Who, w.Now())
+	return fmt.Errorf("n%d does not win until %v, but was predicted to win", f.chance.Member, w.Now())
 }
 
 // limit returns the deadline: a few election timeouts, plus one for each term that the member lags.
 func (f *future) limit() clock.Time {
 	tries, t := 4, &f.start.Config.Timing
 	for _, m := range f.start.Members {
-		tries = max(tries, 4+int(m.Raft.Term)-int(f.start.Members[f.chance.Who-1].Raft.Term))
+		tries = max(tries, 4+int(m.Raft.Term)-int(f.start.Members[f.chance.Member-1].Raft.Term))
 	}
 	return f.start.At + clock.Time(tries)*t.Ticks(t.ElectionMax)
 }
@@ -195,12 +195,12 @@ func (f *future) limit() clock.Time {
 func (f *future) prepare(w *cluster.Cluster) error {
 	var commands []control.Command
 	for _, m := range f.start.Members {
-		if m.Up && m.ID != f.chance.Who {
+		if m.Up && m.ID != f.chance.Member {
 			never := &command.Timer{Members: []raft.ID{m.ID}, Ticks: 1 << 20}
 			commands = append(commands, control.Command{Kind: opcode.SetTimer, Action: never})
 		}
 		for _, o := range f.start.Members {
-			if loss := f.start.Links.At(m.ID, o.ID).Loss; loss == 0 || loss == 100 || !f.chance.Wins {
+			if loss := f.start.Links.At(m.ID, o.ID).Loss; loss == 0 || loss == 100 || !f.chance.CanWin {
 				continue
 			}
 			link := transport.LinkSelector{From: m.ID, To: o.ID, OneWay: true}
@@ -223,27 +223,27 @@ func (f *future) prepare(w *cluster.Cluster) error {
 func (f *future) look(e *event.Event) {
 	for i := range e.Trace {
 		switch x := &e.Trace[i]; {
-		case x.Kind == raft.TraceCandidate && e.Member == f.chance.Who:
+		case x.Kind == raft.TraceCandidate && e.Member == f.chance.Member:
 			f.refusal, f.stood = raft.None, x.Term
 			if f.chance.Blocker == explain.VoterAlreadyVoted {
 				f.over = true // the prediction was about the previous term
 			}
-		case x.Kind == raft.TraceVoteRejected && x.Peer == f.chance.Who && f.breaks(e.Member, x):
+		case x.Kind == raft.TraceVoteRejected && x.Peer == f.chance.Member && f.breaks(e.Member, x):
 			f.refusal = e.Member
-		case x.Kind == raft.TraceElected && e.Member == f.chance.Who:
+		case x.Kind == raft.TraceElected && e.Member == f.chance.Member:
 			f.won = true
 		case x.Kind == raft.TraceElected:
 			f.changed = "another wins"
-		case x.Kind == raft.TraceQuorumLost && !f.chance.Wins,
-			x.Kind == raft.TraceStepDown && raft.Role(x.Old) == raft.Leader && x.Peer != f.chance.Who:
+		case x.Kind == raft.TraceQuorumLost && !f.chance.CanWin,
+			x.Kind == raft.TraceStepDown && raft.Role(x.Aux) == raft.Leader && x.Peer != f.chance.Member:
 			f.changed = "a leader steps down"
-		case (x.Kind == raft.TraceCandidate || x.Kind == raft.TracePreCandidate) && e.Member != f.chance.Who:
+		case (x.Kind == raft.TraceCandidate || x.Kind == raft.TracePreCandidate) && e.Member != f.chance.Member:
 			f.changed = "another asks"
-		case x.Kind == raft.TraceStepDown && raft.Role(x.Old) == raft.PreCandidate && x.Peer != raft.None && !f.won:
+		case x.Kind == raft.TraceStepDown && raft.Role(x.Aux) == raft.PreCandidate && x.Peer != raft.None && !f.won:
 			f.changed = "it hears a leader again"
 		case x.Kind == raft.TraceAppended && f.grows(e.Member):
 			f.changed = "a log grows"
-		case x.Kind == raft.TraceProposed && !f.won && e.Member != f.chance.Who:
+		case x.Kind == raft.TraceProposed && !f.won && e.Member != f.chance.Member:
 			f.changed = "a leader gets something to store"
 		case x.Kind == raft.TraceConfig:
 			f.changed = "the members change"
@@ -252,7 +252,7 @@ func (f *future) look(e *event.Event) {
 	switch {
 	case e.Kind == event.FsyncDone && f.start.Members[e.Member-1].Disk.Slow():
 		f.changed = "a slow disk is done"
-	case e.Kind == event.Lost && e.Note.Code == event.LinkLossy && !f.chance.Wins:
+	case e.Kind == event.Lost && e.Note.Code == event.LinkLossy && !f.chance.CanWin:
 		f.changed = "a message is lost"
 	}
 }
@@ -266,5 +266,6 @@ func (f *future) breaks(who raft.ID, x *raft.TraceEvent) bool {
 
 // grows reports whether a log that matters to the prediction has changed.
 func (f *future) grows(who raft.ID) bool {
-	return who == f.chance.Who && f.chance.Blocker == explain.LogTooOld || who != f.chance.Who && f.chance.Votes.Has(who)
+	return who == f.chance.Member && f.chance.Blocker == explain.LogTooOld ||
+		who != f.chance.Member && f.chance.Votes.Has(who)
 }

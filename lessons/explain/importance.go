@@ -93,9 +93,9 @@ var table = [kinds]importance{
 	CompareFailed:       {rank: 6, announce: AnnounceOnEvent},
 }
 
-// Decisive reports whether k is a situation that viewers should not miss, such as an election, a commit, a truncation,
-// a crash, a partition or an invariant violation.
-func (k Kind) Decisive() bool { return table[k].decisive }
+// IsDecisive reports whether k is a situation that viewers should not miss, such as an election, a commit, a
+// truncation, a crash, a partition or an invariant violation.
+func (k Kind) IsDecisive() bool { return table[k].decisive }
 
 // Announcement returns when situations of kind k are announced.
 func (k Kind) Announcement() Announcement { return table[k].announce }

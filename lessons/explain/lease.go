@@ -11,7 +11,7 @@ import (
 // Changes returns the effect of a log entry on the keys: a client's write, or the deletion of a key whose lease the
 // entry revokes.
 func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
-	if value := r.Written(v, e); !value.IsZero() {
+	if value := r.WriteOf(v, e); !value.IsZero() {
 		return value
 	}
 	end := r.carries(e)
@@ -21,7 +21,7 @@ func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
 	var later []string // keys overwritten after entry i
 	for i := e.Index - 1; i > 0 && i+leaseWrites > e.Index; i-- {
 		x, _ := log.Entry(i)
-		value := r.Written(v, &x)
+		value := r.WriteOf(v, &x)
 		switch {
 		case value.IsZero() || slices.Contains(later, value.Key) || !r.TookEffect(v, &x):
 		case r.carries(&x).lease == end.lease:

@@ -65,7 +65,7 @@ func (g *Connectivity) deadlock() (Situation, bool) {
 			if mine := g.awaited(b); mine != nil && b.Client() == theirs.Client() && mine.Client() == a.Client() {
 				return Situation{
 					Kind: Deadlock, Client: a.Client(), N: b.Client(),
-					Value: Value{Key: mine.LockName()}, Instead: Value{Key: theirs.LockName()},
+					Value: Value{Key: mine.LockName()}, Replacement: Value{Key: theirs.LockName()},
 				}, true
 			}
 		}

@@ -8,8 +8,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Lost returns the latest acknowledged write that no member has, or that the current leader lacks.
-func (r *Reader) Lost(s *Instant) (Situation, bool) {
+// LostWrite returns the latest acknowledged write that no member has, or that the current leader lacks.
+func (r *Reader) LostWrite(s *Instant) (Situation, bool) {
 	r.follow(s)
 	return r.lostWrite(s)
 }
@@ -22,7 +22,7 @@ func (r *Reader) lostWrite(s *Instant) (Situation, bool) {
 		}
 		who, lost := r.lost(o)
 		if lost {
-			return Situation{Kind: LostWrite, Who: who, Value: v, Client: o.Client()}, true
+			return Situation{Kind: LostWrite, Member: who, Value: v, Client: o.Client()}, true
 		}
 	}
 	return Situation{}, false

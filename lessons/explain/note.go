@@ -35,18 +35,18 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 		r.noteWatch(s, e)
 	case event.Lost:
 		if e.Err == apierr.ErrClusterIDMismatch {
-			r.note(e, Situation{Kind: ClusterIDMismatch, Who: r.conn.foreign(e.Msg.From, e.Msg.To)})
+			r.note(e, Situation{Kind: ClusterIDMismatch, Member: r.conn.foreign(e.Msg.From, e.Msg.To)})
 		}
 	case event.SnapshotInstall:
-		r.note(e, Situation{Kind: SnapshotInstalled, Who: e.Member})
+		r.note(e, Situation{Kind: SnapshotInstalled, Member: e.Member})
 	case event.MemberStop:
-		r.note(e, Situation{Kind: MemberRemoved, Who: e.Member})
+		r.note(e, Situation{Kind: MemberRemoved, Member: e.Member})
 	}
 	if e.Lock != nil {
 		r.noteLock(s, e)
 	}
 	if e.DiskFailed {
-		r.note(e, Situation{Kind: DiskError, Who: e.Member})
+		r.note(e, Situation{Kind: DiskError, Member: e.Member})
 	}
 }
 
@@ -60,21 +60,21 @@ func (r *Reader) note(e *event.Event, m Situation) {
 func (r *Reader) noteTrace(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	switch f.Kind {
 	case raft.TraceElected:
-		r.note(e, Situation{Kind: Elected, Who: e.Member, Term: f.Term, Voters: f.Of})
+		r.note(e, Situation{Kind: Elected, Member: e.Member, Term: f.Term, Voters: f.Total})
 	case raft.TraceVoteRejected:
 		if !f.PreVote && f.Rule.ID == "vote-once" {
-			r.note(e, Situation{Kind: AlreadyVoted, Who: e.Member, Other: f.Peer, Term: f.Term})
+			r.note(e, Situation{Kind: AlreadyVoted, Member: e.Member, Peer: f.Peer, Term: f.Term})
 		}
 	case raft.TraceAppendRejected:
 		if f.Rule.ID != "append-entry-missing" { // rejections by a follower that merely lags are routine
-			r.note(e, Situation{Kind: LogMismatch, Who: e.Member, Other: f.Peer})
+			r.note(e, Situation{Kind: LogMismatch, Member: e.Member, Peer: f.Peer})
 		}
 	case raft.TraceCommit:
-		if f.Of > 0 {
+		if f.Total > 0 {
 			r.committed(s, e, f)
 		}
 	case raft.TraceStepDown:
-		if raft.Role(f.Old) == raft.Leader {
+		if raft.Role(f.Aux) == raft.Leader {
 			r.noteStepDown(e, f)
 		}
 	}
@@ -84,7 +84,7 @@ func (r *Reader) noteTrace(s *Instant, e *event.Event, f *raft.TraceEvent) {
 func (r *Reader) noteStepDown(e *event.Event, f *raft.TraceEvent) {
 	for i := range e.Trace {
 		if e.Trace[i].Kind == raft.TraceQuorumLost {
-			r.note(e, Situation{Kind: CheckQuorumFailed, Who: e.Member, Term: f.Term})
+			r.note(e, Situation{Kind: CheckQuorumFailed, Member: e.Member, Term: f.Term})
 			return
 		}
 	}
@@ -94,9 +94,9 @@ func (r *Reader) noteStepDown(e *event.Event, f *raft.TraceEvent) {
 			term = e.Trace[i].Term
 		}
 	}
-	m := Situation{Kind: SteppedDown, Who: e.Member, Term: term}
+	m := Situation{Kind: SteppedDown, Member: e.Member, Term: term}
 	if lead := r.conn.Leader; lead != nil && lead.ID != e.Member && lead.Raft.Term >= term {
-		m.Other = lead.ID
+		m.Peer = lead.ID
 	}
 	r.note(e, m)
 }
@@ -105,7 +105,7 @@ func (r *Reader) noteStepDown(e *event.Event, f *raft.TraceEvent) {
 // their outcome is not known until they are applied.
 func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	m := r.conn.Member(e.Member)
-	for i := f.Index; m != nil && i > raft.Index(f.Old); i-- {
+	for i := f.Index; m != nil && i > raft.Index(f.Aux); i-- {
 		entry, ok := m.Raft.Entry(i)
 		if !ok {
 			return
@@ -113,8 +113,8 @@ func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
 		if o := opOf(s.View, entry.Term, i); o != nil && o.State == api.OpDone && o.ReturnEvent < e.ID {
 			return // a restarted leader commits old entries again
 		}
-		if v := r.Written(s.View, &entry); !v.IsZero() && !v.If {
-			r.note(e, Situation{Kind: Committed, Who: e.Member, Value: v, Term: entry.Term, Index: i, Voters: f.Of})
+		if v := r.WriteOf(s.View, &entry); !v.IsZero() && !v.Conditional {
+			r.note(e, Situation{Kind: Committed, Member: e.Member, Value: v, Term: entry.Term, Index: i, Voters: f.Total})
 			return
 		}
 	}
@@ -124,19 +124,19 @@ func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
 func (r *Reader) dropped(s *Instant, e *event.Event) {
 	writes := 0
 	for i := range e.DroppedEntries {
-		if !r.Written(s.View, &e.DroppedEntries[i]).IsZero() {
+		if !r.WriteOf(s.View, &e.DroppedEntries[i]).IsZero() {
 			writes++
 		}
 	}
 	for i := len(e.DroppedEntries) - 1; i >= 0; i-- {
 		gone := &e.DroppedEntries[i]
-		v := r.Written(s.View, gone)
+		v := r.WriteOf(s.View, gone)
 		if v.IsZero() {
 			continue
 		}
-		m := Situation{Kind: LogTruncated, Who: e.Member, Value: v, Term: gone.Term, Index: gone.Index, N: writes}
+		m := Situation{Kind: LogTruncated, Member: e.Member, Value: v, Term: gone.Term, Index: gone.Index, N: writes}
 		if kept, ok := r.replacement(s, e, gone.Index); ok {
-			m.Kind, m.N, m.Instead = EntryReplaced, 0, r.Written(s.View, &kept)
+			m.Kind, m.N, m.Replacement = EntryReplaced, 0, r.WriteOf(s.View, &kept)
 			m.Term, m.Index = kept.Term, kept.Index
 		}
 		r.note(e, m)
@@ -151,7 +151,7 @@ func (r *Reader) replacement(s *Instant, e *event.Event, from raft.Index) (raft.
 	}
 	for i := len(e.Msg.Entries) - 1; i >= 0; i-- {
 		entry := &e.Msg.Entries[i]
-		if entry.Index >= from && entry.Index <= e.Msg.Commit && !r.Written(s.View, entry).IsZero() {
+		if entry.Index >= from && entry.Index <= e.Msg.Commit && !r.WriteOf(s.View, entry).IsZero() {
 			return *entry, true
 		}
 	}
@@ -171,11 +171,11 @@ func (r *Reader) applied(s *Instant, e *event.Event) {
 	case entry.Type != raft.EntryNormal:
 		r.noteConfChange(s, e, &entry)
 	case m.IsLeader():
-		if v := r.Written(s.View, &entry); !v.IsZero() {
-			if v.If {
+		if v := r.WriteOf(s.View, &entry); !v.IsZero() {
+			if v.Conditional {
 				return
 			}
-			r.note(e, Situation{Kind: Applied, Who: e.Member, Value: v, Index: entry.Index, Term: entry.Term})
+			r.note(e, Situation{Kind: Applied, Member: e.Member, Value: v, Index: entry.Index, Term: entry.Term})
 			return
 		}
 		r.noteCleanup(s, e, &entry)
@@ -188,11 +188,11 @@ func (r *Reader) noteCleanup(s *Instant, e *event.Event, entry *raft.Entry) {
 	switch {
 	case e.Err != "":
 	case info.Kind == logentry.Compact:
-		r.note(e, Situation{Kind: Compacted, Who: e.Member, N: int(info.Number)})
+		r.note(e, Situation{Kind: Compacted, Member: e.Member, N: int(info.Number)})
 	case e.Applied().LeasesExpired && opOf(s.View, entry.Term, entry.Index) == nil:
 		m, ok := r.conn.overdue(info.Number)
 		if !ok {
-			m = Situation{Kind: LeaseExpired, Who: e.Member, Client: r.conn.owner(info.Number)}
+			m = Situation{Kind: LeaseExpired, Member: e.Member, Client: r.conn.owner(info.Number)}
 		}
 		r.note(e, m)
 	}
@@ -208,8 +208,8 @@ func (r *Reader) noteConfChange(s *Instant, e *event.Event, entry *raft.Entry) {
 	}
 	for _, one := range c.Changes {
 		if int(one.Type) < len(changes) && changes[one.Type] != Nothing {
-			m := Situation{Kind: changes[one.Type], Who: one.Node, Index: entry.Index, Term: entry.Term}
-			m.Joins = m.Kind == VoterAdded && o.Kind() == opcode.ClientMemberAdd
+			m := Situation{Kind: changes[one.Type], Member: one.Node, Index: entry.Index, Term: entry.Term}
+			m.NewMember = m.Kind == VoterAdded && o.Kind() == opcode.ClientMemberAdd
 			r.note(e, m)
 		}
 	}

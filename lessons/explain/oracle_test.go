@@ -134,11 +134,11 @@ func (w *oracle) fact(e *event.Event, f *raft.TraceEvent) {
 		}
 	case raft.TraceVoteCounted:
 		// Only the first response counts.
-		if b := (ballot{e.Member, f.Term, f.PreVote}); f.Old == 0 && f.N > w.counted(b) {
+		if b := (ballot{e.Member, f.Term, f.PreVote}); f.Aux == 0 && f.N > w.counted(b) {
 			w.count(b, f.Peer)
 		}
 	case raft.TraceCommit:
-		if f.Of > 0 {
+		if f.Total > 0 {
 			w.commit(e, f)
 		}
 	}
@@ -178,7 +178,7 @@ func (w *oracle) lose(b ballot, from raft.ID) {
 
 func (w *oracle) commit(e *event.Event, f *raft.TraceEvent) {
 	m := w.view.Members[e.Member-1]
-	for i := raft.Index(f.Old) + 1; i <= f.Index; i++ {
+	for i := raft.Index(f.Aux) + 1; i <= f.Index; i++ {
 		if x, ok := m.Raft.Entry(i); ok {
 			w.committed[i] = x.Term
 			w.last = max(w.last, i)

@@ -10,7 +10,7 @@ import (
 
 // Outcome is the progress of one read or write as an observer sees it, which may be more than its client knows.
 type Outcome struct {
-	Situation // Client sent Value to Who; N voters store the write, and it needs Quorum
+	Situation // Client sent Value to Member; N voters store the write, and it needs Quorum
 	Result    OutcomeKind
 }
 
@@ -37,7 +37,7 @@ const (
 
 // OutcomeOf returns the outcome of a single-key get or put.
 func OutcomeOf(v *state.View, o *api.Op) Outcome {
-	out := Outcome{Situation: Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o)}}
+	out := Outcome{Situation: Situation{Client: o.Client(), Member: o.Via, Value: ValueOf(o)}}
 	reach := ConnectivityOf(v)
 	if o.IsGet() {
 		if out.Result, out.Value = readOutcome(o); out.Result == ReadPending && reach.Leader == nil {

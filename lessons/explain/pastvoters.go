@@ -12,11 +12,11 @@ func (q *explainer) asDecided(is func(f *raft.TraceEvent) bool) int {
 			break
 		}
 		for i := range e.Trace {
-			if f := &e.Trace[i]; f.Of > 0 && is(f) {
+			if f := &e.Trace[i]; f.Total > 0 && is(f) {
 				if q.a.Situation.Joint || len(q.g.Conf.VotersOutgoing) > 0 {
 					return 0
 				}
-				q.a.Situation.Voters, q.a.Situation.Quorum = f.Of, q.g.quorumOf(f.Of)
+				q.a.Situation.Voters, q.a.Situation.Quorum = f.Total, q.g.quorumOf(f.Total)
 				return f.N
 			}
 		}
@@ -27,7 +27,7 @@ func (q *explainer) asDecided(is func(f *raft.TraceEvent) bool) int {
 // commits returns a predicate that matches the commit of entry i.
 func commits(i raft.Index) func(f *raft.TraceEvent) bool {
 	return func(f *raft.TraceEvent) bool {
-		return f.Kind == raft.TraceCommit && raft.Index(f.Old) < i && i <= f.Index
+		return f.Kind == raft.TraceCommit && raft.Index(f.Aux) < i && i <= f.Index
 	}
 }
 

@@ -30,7 +30,7 @@ type Reader struct {
 	ends   bool         // whether notes covers the longer window of Instant.Finished
 	order  ackOrder
 	conn   Connectivity
-	blamed blamed
+	blamed diagnosisCache
 
 	contents map[*byte]content // decoded entries, keyed by their immutable data
 }

@@ -9,70 +9,70 @@ import (
 // Kind identifies a type of Situation. Package i18n has the text for each kind.
 type Kind uint8
 
-// The kinds of situations. Their comments refer to fields of Situation, such as Who and Value.
+// The kinds of situations. Their comments refer to fields of Situation, such as Member and Value.
 const (
 	Nothing Kind = iota // there is no cluster
 
 	// Elections.
 	NoLeader            // there is no leader, and a quorum's election timers are running
-	PreVote             // Who is a pre-candidate
-	Campaign            // Who is a candidate in Term
-	SplitVote           // no candidate can win Term; Who and Other split the votes
-	AlreadyVoted        // Who rejected Other because it has already voted in Term, which has a leader
-	Elected             // Who won the election of Term
-	Leading             // Who is leader and the cluster is idle
-	SteppedDown         // Who stepped down on learning of Term, whose leader, if any, is Other
-	CheckQuorumFailed   // Who stepped down because it did not hear from a quorum
-	LeaderWithoutQuorum // Who is leader but reaches too few members to commit
-	SilentLeader        // a quorum does not hear the leader Who, because of Silence
-	TwoLeaders          // Who is leader with a quorum; Other also believes it leads, in the same Term if set
+	PreVote             // Member is a pre-candidate
+	Campaign            // Member is a candidate in Term
+	SplitVote           // no candidate can win Term; Member and Peer split the votes
+	AlreadyVoted        // Member rejected Peer because it has already voted in Term, which has a leader
+	Elected             // Member won the election of Term
+	Leading             // Member is leader and the cluster is idle
+	SteppedDown         // Member stepped down on learning of Term, whose leader, if any, is Peer
+	CheckQuorumFailed   // Member stepped down because it did not hear from a quorum
+	LeaderWithoutQuorum // Member is leader but reaches too few members to commit
+	SilentLeader        // a quorum does not hear the leader Member, because of HeartbeatFault
+	TwoLeaders          // Member is leader with a quorum; Peer also believes it leads, in the same Term if set
 	NoQuorum            // only N members are connected, fewer than Quorum
 
 	// Writes.
 	WriteRequested    // Client requested Value, which has not reached the leader yet
-	Replicating       // the leader Who is replicating Value
-	CommitBlocked     // Who reaches too few members to commit Value
-	SlowDisk          // Value is committed, but Client waits for the slow disk of Who
+	Replicating       // the leader Member is replicating Value
+	CommitBlocked     // Member reaches too few members to commit Value
+	SlowDisk          // Value is committed, but Client waits for the slow disk of Member
 	PriorTermEntry    // a quorum stores Value, but its entry is from an earlier term
 	Committed         // a quorum stores Value
-	Applied           // the leader Who applied Value
+	Applied           // the leader Member applied Value
 	WriteAcknowledged // Client received a successful response for Value
 	WriteTimedOut     // Client timed out waiting for Value
 	ReadTimedOut      // Client timed out reading the key of Value
 	RequestRejected   // Client received an error for Value
-	LogTruncated      // Who truncated N uncommitted writes, of which Value is the last
-	LogMismatch       // Who rejected entries from Other because the preceding entry conflicts
-	EntryReplaced     // Value was truncated and replaced by the committed write Instead
-	AwaitingLeader    // Client sent Value to Who, which cannot reach the leader
-	ProposalLost      // Who forwarded Value to the leader Other, but it was lost; Client still waits
+	LogTruncated      // Member truncated N uncommitted writes, of which Value is the last
+	LogMismatch       // Member rejected entries from Peer because the preceding entry conflicts
+	EntryReplaced     // Value was truncated and replaced by the committed write Replacement
+	AwaitingLeader    // Client sent Value to Member, which cannot reach the leader
+	ProposalLost      // Member forwarded Value to the leader Peer, but it was lost; Client still waits
 
 	// Faults, membership, reads, watches, leases and locks.
 	Partitioned         // the network is split into N partitions, one of which has a quorum
-	Healed              // the partition has healed; Who may campaign until it hears the leader Other
-	Crashed             // Who was killed
-	PowerLost           // Who lost power
-	Stopped             // Who exited with an error caused by its disk or its membership
-	Restarted           // Who restarted
-	RestartedEmpty      // Who restarted with an empty disk
-	AlreadyBootstrapped // Who cannot start: its data is gone, but its peers know that it has run before
-	PeersUnreachable    // Who cannot start: its disk is empty and no peer returns the member list
-	NotAMember          // Who cannot start: it was never added, or was removed
-	WALRepaired         // Who restarted and truncated the torn tail of its WAL
-	ClusterIDMismatch   // Who has a different cluster ID, so its peers reject its messages
-	Paused              // the process of Who is paused
-	SnapshotSending     // the leader is sending a snapshot to Who
-	SnapshotInstalled   // Who installed a snapshot
-	LearnerAdded        // Who was added as a learner
-	VoterAdded          // Who became a voter
-	MemberRemoved       // Who was removed from the cluster
-	AddRejected         // the request of Client to add Who was rejected
-	RemoveRejected      // the request of Client to remove Who was rejected
-	LearnerNotReady     // Client cannot promote Who, whose log is too far behind
+	Healed              // the partition has healed; Member may campaign until it hears the leader Peer
+	Crashed             // Member was killed
+	PowerLost           // Member lost power
+	Stopped             // Member exited with an error caused by its disk or its membership
+	Restarted           // Member restarted
+	RestartedEmpty      // Member restarted with an empty disk
+	AlreadyBootstrapped // Member cannot start: its data is gone, but its peers know that it has run before
+	PeersUnreachable    // Member cannot start: its disk is empty and no peer returns the member list
+	NotAMember          // Member cannot start: it was never added, or was removed
+	WALRepaired         // Member restarted and truncated the torn tail of its WAL
+	ClusterIDMismatch   // Member has a different cluster ID, so its peers reject its messages
+	Paused              // the process of Member is paused
+	SnapshotSending     // the leader is sending a snapshot to Member
+	SnapshotInstalled   // Member installed a snapshot
+	LearnerAdded        // Member was added as a learner
+	VoterAdded          // Member became a voter
+	MemberRemoved       // Member was removed from the cluster
+	AddRejected         // the request of Client to add Member was rejected
+	RemoveRejected      // the request of Client to remove Member was rejected
+	LearnerNotReady     // Client cannot promote Member, whose log is too far behind
 	JointConsensus      // the configuration is joint, so decisions need two quorums
-	ReadIndexPending    // Who is confirming its leadership for a read by Client
+	ReadIndexPending    // Member is confirming its leadership for a read by Client
 	FreshRead           // Client read Value, which is the latest
-	LocalRead           // Client read Value from Who without a ReadIndex round
-	StaleRead           // Client read a stale Value from Who
+	LocalRead           // Client read Value from Member without a ReadIndex round
+	StaleRead           // Client read a stale Value from Member
 	ConcurrentRead      // Client read Value during a concurrent write; either value is linearizable
 	HistoricalRead      // Client read Value at revision N
 	ReadCompacted       // Client tried to read revision N, which is compacted
@@ -84,23 +84,23 @@ const (
 	LockExpired         // the lease of Client expired, releasing the lock Value without its knowledge
 	LockAcquired        // Client acquired the lock Value
 	TwoLockHolders      // Client and client N both believe that they hold the lock Value
-	Deadlock            // Client holds the lock Value, client N holds Instead, and each waits for the other
+	Deadlock            // Client holds the lock Value, client N holds Replacement, and each waits for the other
 	LockLost            // Client lost the lock Value
 	Fenced              // the write Value was rejected because Client no longer holds its lock
 	ClientPaused        // Client was paused, or is still paused while its lease runs out
 	ClientResumed       // Client was resumed
-	NoSpace             // Who is leader and the NOSPACE alarm is active
-	DiskError           // a disk operation of Who failed
-	LostWrite           // Value was acknowledged to Client, but no member has it or the leader Who lacks it
+	NoSpace             // Member is leader and the NOSPACE alarm is active
+	DiskError           // a disk operation of Member failed
+	LostWrite           // Value was acknowledged to Client, but no member has it or the leader Member lacks it
 	InvariantViolated   // the invariant in Violation was violated
 	CompareFailed       // a comparison on the key of Value failed in a transaction of Client
 
-	// Kinds used mainly by Why.
-	ElectionTimeout   // the election timer of Who expired
-	Following         // Who is a follower of Other
-	AwaitingHeartbeat // Who hears no leader (the last was Other, if any) and its election timer is running
-	VoteGranted       // Who voted for Other
-	VoteRejected      // Who rejected the vote request of Other
+	// Kinds used mainly by Explain.
+	ElectionTimeout   // the election timer of Member expired
+	Following         // Member is a follower of Peer
+	AwaitingHeartbeat // Member hears no leader (the last was Peer, if any) and its election timer is running
+	VoteGranted       // Member voted for Peer
+	VoteRejected      // Member rejected the vote request of Peer
 	UserCommand       // the user issued the command whose text is in Value.Key
 	kinds
 )
@@ -108,30 +108,30 @@ const (
 // Situation describes what is happening in the cluster at one point in time. It is comparable, and equal situations
 // produce the same text.
 type Situation struct {
-	Kind         Kind
-	Who          raft.ID
-	Other        raft.ID
-	Client       int
-	Value        Value
-	Instead      Value // for EntryReplaced, the write at Term and Index; for Deadlock, the second lock
-	Term         raft.Term
-	Index        raft.Index // index of the entry that contains Value
-	N            int
-	Quorum       int                 // number of voters that form a quorum
-	Voters       int                 // total number of voters
-	All          IDSet               // all affected members, including Who; empty if there is only one
-	Silence      Silence             // cause of a SilentLeader
-	Joint        bool                // whether the configuration is joint; Quorum then refers to the incoming voters
-	NoFsync      bool                // whether the fsync rule is disabled
-	Uncertain    bool                // whether the usual explanation may be false, as when a rule is disabled
-	Violation    invariant.Violation // set for InvariantViolated and LostWrite
-	Disconnected bool                // for WriteTimedOut, whether the connection was reset before the timeout
-	Joins        bool                // for VoterAdded, whether Who is new rather than a promoted learner
-	Partitioned  bool                // for NoQuorum, whether a partition is the cause; N is its largest side
-	Err          string              // for timeouts, the error that an external client received, or ""
-	Suspect      Suspect             // most likely cause of Violation
-	Event        uint64              // ID of the event that produced the situation, or 0 for a lasting state
-	At           clock.Time
+	Kind           Kind
+	Member         raft.ID
+	Peer           raft.ID
+	Client         int
+	Value          Value
+	Replacement    Value // for EntryReplaced, the write at Term and Index; for Deadlock, the second lock
+	Term           raft.Term
+	Index          raft.Index // index of the entry that contains Value
+	N              int
+	Quorum         int                 // number of voters that form a quorum
+	Voters         int                 // total number of voters
+	Affected       IDSet               // all affected members, including Member; empty if there is only one
+	HeartbeatFault HeartbeatFault      // cause of a SilentLeader
+	Joint          bool                // whether the configuration is joint; Quorum then refers to the incoming voters
+	NoFsync        bool                // whether the fsync rule is disabled
+	Uncertain      bool                // whether the usual explanation may be false, as when a rule is disabled
+	Violation      invariant.Violation // set for InvariantViolated and LostWrite
+	Disconnected   bool                // for WriteTimedOut, whether the connection was reset before the timeout
+	NewMember      bool                // for VoterAdded, whether Member is new rather than a promoted learner
+	Partitioned    bool                // for NoQuorum, whether a partition is the cause; N is its largest side
+	Err            string              // for timeouts, the error that an external client received, or ""
+	Diagnosis      Diagnosis           // most likely cause of Violation
+	Event          uint64              // ID of the event that produced the situation, or 0 for a lasting state
+	At             clock.Time
 }
 
 // IDSet is a bit set of member IDs. Unlike a slice, it keeps Situation comparable.

@@ -12,8 +12,8 @@ import (
 
 // Stall describes why one request has not received a response.
 type Stall struct {
-	Why      StallReason
-	Via, Who raft.ID // the member that received the request, and the member it waits for
+	Reason      StallReason
+	Via, Member raft.ID // the member that received the request, and the member it waits for
 }
 
 // StallReason classifies a Stall. Its value is part of a message catalog key. It is "" if no reason is evident.
@@ -32,9 +32,9 @@ const (
 	LeaderPaused             StallReason = "leader-paused"
 	LeaderUnreachable        StallReason = "leader-cut"
 	LeaderIsolated           StallReason = "leader-alone"
-	DiskIsSlow               StallReason = "slow-disk"
+	DiskSlow                 StallReason = "slow-disk"
 	ForwardedAndLost         StallReason = "passed-and-lost"
-	EntryIsGone              StallReason = "entry-gone"
+	EntryLost                StallReason = "entry-gone"
 )
 
 // StallOf returns what an external client's call to the member via is waiting for.
@@ -46,22 +46,22 @@ func StallOf(at *Instant, via raft.ID, call api.RPC) Stall {
 	switch {
 	case m == nil || !m.Up || g.Conf == nil:
 	case m.Paused:
-		s.Why = ViaPaused
+		s.Reason = ViaPaused
 	case i < 0:
 	case m.Defrag.Total > 0:
-		s.Why = ViaDefragmenting
+		s.Reason = ViaDefragmenting
 	case m.Raft.Lead == raft.None && !g.HasQuorum(via):
-		s.Why = ViaWithoutQuorum
+		s.Reason = ViaWithoutQuorum
 	case m.Raft.Lead == raft.None:
-		s.Why = ViaWithoutLeader
+		s.Reason = ViaWithoutLeader
 	case !m.Serving:
-		s.Why = ViaStarting
+		s.Reason = ViaStarting
 	default:
-		s.Why, s.Who = g.stallAtLeader(m, v.Ops[i])
+		s.Reason, s.Member = g.stallAtLeader(m, v.Ops[i])
 	}
-	if s.Why == ForwardedAndLost {
+	if s.Reason == ForwardedAndLost {
 		if to := g.Member(lostAt(at, v.Ops[i])); to != nil && !to.Up {
-			s.Why, s.Who = ForwardedToDown, to.ID
+			s.Reason, s.Member = ForwardedToDown, to.ID
 		}
 	}
 	return s
@@ -110,11 +110,11 @@ func (g *Connectivity) stallAtLeader(via *state.MemberView, o *api.Op) (StallRea
 	}
 	for _, m := range append([]*state.MemberView{via, lead}, g.View.Members...) {
 		if m.Up && m.Disk.Slow() {
-			return DiskIsSlow, m.ID
+			return DiskSlow, m.ID
 		}
 	}
 	if e, has := lead.Raft.Entry(o.Index); o.Index >= lead.Raft.First && o.Index > 0 && (!has || e.Term != o.Term) {
-		return EntryIsGone, lead.ID
+		return EntryLost, lead.ID
 	}
 	if nowhere && lead != via {
 		return ForwardedAndLost, lead.ID

@@ -6,14 +6,14 @@ import (
 	"etcdscope/raft"
 )
 
-// OfMember returns the situation that describes one member, for use with Why.
-func OfMember(v *state.View, id raft.ID) Situation {
+// MemberSituation returns the situation that describes one member, for use with Explain.
+func MemberSituation(v *state.View, id raft.ID) Situation {
 	g := ConnectivityOf(v)
 	m := g.Member(id)
 	if m == nil || g.Conf == nil {
 		return Situation{}
 	}
-	out := Situation{Who: id, Term: m.Raft.Term, Quorum: g.Quorum, Voters: g.Voters}
+	out := Situation{Member: id, Term: m.Raft.Term, Quorum: g.Quorum, Voters: g.Voters}
 	switch {
 	case !m.Up:
 		out.Kind = downKind(m)
@@ -22,7 +22,7 @@ func OfMember(v *state.View, id raft.ID) Situation {
 	case m.Paused:
 		out.Kind = Paused
 	case m.IsLeader():
-		if quiet, ok := g.SilentLeader(); ok && quiet.Who == id {
+		if quiet, ok := g.SilentLeader(); ok && quiet.Member == id {
 			return g.withQuorum(quiet)
 		}
 		out.Kind = Leading
@@ -33,19 +33,19 @@ func OfMember(v *state.View, id raft.ID) Situation {
 	case g.IsLearner(id):
 		out.Kind = LearnerAdded
 	default:
-		out.Kind, out.Other = AwaitingHeartbeat, m.Raft.Lead
-		if lead := g.Member(out.Other); lead != nil && g.Hears(m, lead) {
+		out.Kind, out.Peer = AwaitingHeartbeat, m.Raft.Lead
+		if lead := g.Member(out.Peer); lead != nil && g.ReceivesHeartbeats(m, lead) {
 			out.Kind = Following
 		}
 	}
 	return out
 }
 
-// OfMessage returns the situation that explains why a message was sent.
-func OfMessage(v *state.View, m *transport.Message) Situation {
+// MessageSituation returns the situation that explains why a message was sent.
+func MessageSituation(v *state.View, m *transport.Message) Situation {
 	g := ConnectivityOf(v)
 	out := Situation{
-		Kind: Leading, Who: m.From, Other: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Quorum,
+		Kind: Leading, Member: m.From, Peer: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Quorum,
 		Voters: g.Voters,
 	}
 	switch m.Type {
@@ -60,7 +60,7 @@ func OfMessage(v *state.View, m *transport.Message) Situation {
 	case raft.MsgHeartbeatResp:
 		out.Kind = Following
 	case raft.MsgSnap:
-		out.Kind, out.Who = SnapshotSending, m.To
+		out.Kind, out.Member = SnapshotSending, m.To
 	case raft.MsgApp:
 		for i := range m.Entries {
 			out.carries(v, &m.Entries[i])
@@ -78,12 +78,12 @@ func OfMessage(v *state.View, m *transport.Message) Situation {
 
 // carries turns m into a Replicating situation if e contains a client write.
 func (m *Situation) carries(v *state.View, e *raft.Entry) {
-	value := new(Reader).Written(v, e)
+	value := new(Reader).WriteOf(v, e)
 	if value.IsZero() {
 		return
 	}
 	if m.Kind == Following {
-		m.Who = m.Other // the leader that receives the acknowledgment
+		m.Member = m.Peer // the leader that receives the acknowledgment
 	}
 	m.Kind, m.Value, m.Index, m.Term = Replicating, value, e.Index, e.Term
 }

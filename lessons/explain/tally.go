@@ -19,9 +19,9 @@ type Tally struct {
 // Row is the tally for one set of voters.
 type Row struct {
 	Voters, Quorum int
-	Yes            Members // voters whose response has been counted, in order of arrival
+	Granted        Members // voters whose response has been counted, in order of arrival
 	InFlight       Members // voters whose positive response has not arrived yet
-	Rival          Members // in a split vote, voters that chose the other candidate
+	Opposed        Members // in a split vote, voters that chose the other candidate
 }
 
 // Tally returns the tally for m, which must be the situation that r read last.
@@ -59,7 +59,7 @@ func (g *Connectivity) rows(conf *raft.ConfState, order []raft.ID, pick func(row
 // voteTally returns the votes for a candidate or a newly elected leader.
 func (r *Reader) voteTally(m *Situation) Tally {
 	g := &r.conn
-	c := g.Member(m.Who)
+	c := g.Member(m.Member)
 	if c == nil {
 		return Tally{}
 	}
@@ -72,10 +72,10 @@ func (r *Reader) voteTally(m *Situation) Tally {
 		i := slices.IndexFunc(c.Raft.Votes, func(v raft.Vote) bool { return v.ID == id })
 		switch {
 		case i >= 0 && c.Raft.Votes[i].Granted:
-			row.Yes.add(id)
+			row.Granted.add(id)
 		case o == nil || m.Kind == Elected:
-		case m.Kind == SplitVote && o.Raft.Term == m.Term && o.Raft.Vote == m.Other:
-			row.Rival.add(id) // includes voters whose rejection has arrived
+		case m.Kind == SplitVote && o.Raft.Term == m.Term && o.Raft.Vote == m.Peer:
+			row.Opposed.add(id) // includes voters whose rejection has arrived
 		case i < 0 && g.coming(o, m):
 			row.InFlight.add(id)
 		}
@@ -89,12 +89,12 @@ func (g *Connectivity) coming(from *state.MemberView, m *Situation) bool {
 		kind = raft.MsgPreVoteResp
 	}
 	yes := func(x *transport.Message) bool {
-		return x.Type == kind && x.From == from.ID && x.To == m.Who && x.Term == m.Term && !x.Reject
+		return x.Type == kind && x.From == from.ID && x.To == m.Member && x.Term == m.Term && !x.Reject
 	}
-	gave := from.Up && from.Raft.Term == m.Term && from.Raft.Vote == m.Who
+	gave := from.Up && from.Raft.Term == m.Term && from.Raft.Vote == m.Member
 	// A member that already has a leader is syncing entries, not its vote.
 	stores := gave && from.Raft.Lead == raft.None && !from.Disk.Synced()
-	return stores || slices.ContainsFunc(g.Member(m.Who).Inbox, yes) ||
+	return stores || slices.ContainsFunc(g.Member(m.Member).Inbox, yes) ||
 		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return yes(f.Message) })
 }
 
@@ -121,7 +121,7 @@ func (r *Reader) replicaTally(s *Instant, m *Situation) Tally {
 	return g.rows(&leader.Raft.Conf, r.arrivals(s, leader, m.Index), func(row *Row, id raft.ID) {
 		i := slices.IndexFunc(leader.Raft.Progress, func(p raft.Progress) bool { return p.ID == id })
 		if i >= 0 && leader.Raft.Progress[i].Match >= m.Index {
-			row.Yes.add(id)
+			row.Granted.add(id)
 			return
 		}
 		e, ok := g.entry(id, m.Index)
@@ -164,5 +164,5 @@ func (r *Reader) readTally() Tally {
 			order = append(order, p.ID)
 		}
 	}
-	return r.conn.rows(r.conn.Conf, order, func(row *Row, id raft.ID) { row.Yes.add(id) })
+	return r.conn.rows(r.conn.Conf, order, func(row *Row, id raft.ID) { row.Granted.add(id) })
 }

@@ -197,7 +197,7 @@ func (s *harness) after(e *event.Event) error {
 	if why := s.eye.check(&m, &seats); why != "" {
 		return fmt.Errorf("situation %d: event %d at %v: %s\n%+v\n%+v", m.Kind, e.ID, e.At, why, m, seats)
 	}
-	if lost, found := s.reader.Lost(&sc); found {
+	if lost, found := s.reader.LostWrite(&sc); found {
 		return fmt.Errorf("lost: event %d at %v: all rules for safety are on, yet a write is lost:\n%+v", e.ID, e.At, lost)
 	}
 	if e.ID%16 != 0 {

@@ -17,13 +17,13 @@ import (
 // Value summarizes a client's write or the result of a read. Key and Value are untrusted bytes, which callers must
 // escape and shorten before display.
 type Value struct {
-	Key, Value  string
-	IgnoreValue bool // whether the put keeps the key's current value
-	Deleted     bool // whether the write deletes the key
-	Range       bool // whether Key is the start of a range
-	NotFound    bool // whether a read found no such key
-	More        int  // number of further writes in the same transaction branch
-	If, Else    bool // whether the write is conditional, and whether it is in the failure branch
+	Key, Value                 string
+	IgnoreValue                bool // whether the put keeps the key's current value
+	Deleted                    bool // whether the write deletes the key
+	Range                      bool // whether Key is the start of a range
+	NotFound                   bool // whether a read found no such key
+	More                       int  // number of further writes in the same transaction branch
+	Conditional, FailureBranch bool // whether the write is conditional, and whether it is in the failure branch
 }
 
 // IsZero reports whether v is the zero Value, which means no write.
@@ -34,9 +34,9 @@ func (v Value) Matches(x *mvcc.Event) bool {
 	return string(x.KV.Key) == v.Key && x.Delete == v.Deleted && (v.IgnoreValue || string(x.KV.Value) == v.Value)
 }
 
-// Written returns the client write in an entry. It returns the zero Value for the internal writes of locks and
+// WriteOf returns the client write in an entry. It returns the zero Value for the internal writes of locks and
 // elections.
-func (r *Reader) Written(v *state.View, e *raft.Entry) Value {
+func (r *Reader) WriteOf(v *state.View, e *raft.Entry) Value {
 	value := r.carries(e).Value
 	if value.IsZero() {
 		return value
@@ -50,17 +50,17 @@ func (r *Reader) Written(v *state.View, e *raft.Entry) Value {
 // TookEffect reports whether the write in an applied entry changed the store; a conditional write may not have. Until
 // the client has its response, the answer is derived from the store's recent events.
 func (r *Reader) TookEffect(v *state.View, e *raft.Entry) bool {
-	value, data, o := r.Written(v, e), v.Store(), opOf(v, e.Term, e.Index)
+	value, data, o := r.WriteOf(v, e), v.Store(), opOf(v, e.Term, e.Index)
 	// The write that exceeds the quota is still applied; later ones are not.
 	full := o != nil && o.Err == apierr.ErrNoSpace.Error()
 	switch {
 	case o != nil && o.State == api.OpFailed && !o.NoResponse() && !full: // for example, permission denied
 		return false
-	case !value.If && !full || data == nil:
+	case !value.Conditional && !full || data == nil:
 		return true
 	}
 	if o != nil && (o.Txn != nil || o.Err == apierr.ErrNotOwner) {
-		return (o.Txn != nil && o.Txn.FailedCompare == nil) != value.Else
+		return (o.Txn != nil && o.Txn.FailedCompare == nil) != value.FailureBranch
 	}
 	return slices.ContainsFunc(data.Recent(lookBack), func(x mvcc.Event) bool { return value.Matches(&x) })
 }
@@ -135,7 +135,7 @@ func firstWrite[O any](depends bool, success, failure []O, read func(O) content)
 			}
 		}
 		if !first.IsZero() {
-			first.If, first.Else = depends, depends && i == 1
+			first.Conditional, first.FailureBranch = depends, depends && i == 1
 			return first
 		}
 	}
@@ -175,15 +175,15 @@ func ValueOf(o *api.Op) Value {
 		return Value{}
 	}
 	v := firstWrite(len(t.Compare) > 0, t.Success, t.Failure, contentOfOp).Value
-	if !v.If || o.Txn == nil || (o.Txn.FailedCompare == nil) != v.Else {
+	if !v.Conditional || o.Txn == nil || (o.Txn.FailedCompare == nil) != v.FailureBranch {
 		return v
 	}
 	return Value{}
 }
 
-// ValueTo returns the write that o requests for one key. It returns the zero Value if there is none or if o is internal
-// to a lock or election.
-func ValueTo(o *api.Op, key []byte) Value {
+// ValueForKey returns the write that o requests for one key. It returns the zero Value if there is none or if o is
+// internal to a lock or election.
+func ValueForKey(o *api.Op, key []byte) Value {
 	if o.Parent != 0 {
 		return Value{}
 	}

@@ -27,7 +27,7 @@ func TestRejectedWriteHasNoEffect(t *testing.T) {
 	for _, m := range v.Members {
 		for i := m.Raft.Last; i > 0; i-- {
 			e, ok := m.Raft.Entry(i)
-			if ok && r.Written(v, &e).Key == "price" {
+			if ok && r.WriteOf(v, &e).Key == "price" {
 				if r.TookEffect(v, &e) {
 					t.Errorf("entry %d of n%d changed the price, though Ana may not", i, m.ID)
 				}

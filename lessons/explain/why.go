@@ -9,11 +9,11 @@ import (
 
 // Explanation is the answer to "why?" for one Situation.
 type Explanation struct {
-	Situation Situation     // the situation being explained
-	Reason    Reason        // overrides the situation's usual reason unless DefaultReason
-	Evidence  []Evidence    // supporting observations, one per line
-	Cause     uint64        // ID of the event to explain next, or 0 at the root cause
-	Blamed    *fault.Change // the responsible change within that event, or nil for the whole event
+	Situation   Situation     // the situation being explained
+	Reason      Reason        // overrides the situation's usual reason unless DefaultReason
+	Evidence    []Evidence    // supporting observations, one per line
+	Cause       uint64        // ID of the event to explain next, or 0 at the root cause
+	CauseChange *fault.Change // the responsible change within that event, or nil for the whole event
 }
 
 // Reason identifies an explanation that depends on the state of the cluster.
@@ -21,46 +21,46 @@ type Reason uint8
 
 // The reasons. Their comments refer to fields of Explanation.Situation.
 const (
-	DefaultReason    Reason = iota
-	TimersRun               // no election timer has expired yet
-	TooFewConnected         // N members are connected, but a leader needs Quorum votes
-	NobodyWins              // no member can get Quorum votes
-	NoLeaderHas             // no leader has Value in its log
-	TooFewReplicas          // Value has fewer than Quorum replicas
-	AcksPending             // a quorum stores Value, but Who has not received all acknowledgments
-	Killed                  // a command killed Who
-	PowerCut                // a command powered Who off
-	NotStarted              // Who has never been started
-	Removed                 // Who was removed from the cluster
-	CannotStart             // Who exited with an error
-	SerializableRead        // Who served a read locally, which may return a stale value
-	UnconfirmedRead         // Who served a read without confirming it with a quorum
-	TrustedLease            // the leader served a lease-based read
-	LockHeld                // all conditions for holding the lock are met
-	BothHold                // all conditions for holding the lock are met for two clients
-	FirstTimedOut           // the timer of Who expired first, and a quorum voted for it
-	QuorumRuleOff           // the majority rule is disabled, so Quorum of Voters suffice
-	FsyncRuleOff            // the fsync rule is disabled
-	OtherRuleOff            // another rule that the usual reason depends on is disabled
-	UnsyncedDataLost        // a power loss destroyed unsynced data that Who had acknowledged
-	LostValue               // Who did not find Value on its disk
-	LostEntries             // Who did not find N entries on its disk
-	FastClock               // the clock of Who, which times leases, runs too fast
+	DefaultReason     Reason = iota
+	TimersRunning            // no election timer has expired yet
+	TooFewConnected          // N members are connected, but a leader needs Quorum votes
+	NoElectableMember        // no member can get Quorum votes
+	NotInLeaderLog           // no leader has Value in its log
+	TooFewReplicas           // Value has fewer than Quorum replicas
+	AcksPending              // a quorum stores Value, but Member has not received all acknowledgments
+	Killed                   // a command killed Member
+	PoweredOff               // a command powered Member off
+	NotStarted               // Member has never been started
+	Removed                  // Member was removed from the cluster
+	CannotStart              // Member exited with an error
+	SerializableRead         // Member served a read locally, which may return a stale value
+	UnconfirmedRead          // Member served a read without confirming it with a quorum
+	LeaseBasedRead           // the leader served a lease-based read
+	LockHeld                 // all conditions for holding the lock are met
+	LockHeldTwice            // all conditions for holding the lock are met for two clients
+	FirstTimedOut            // the timer of Member expired first, and a quorum voted for it
+	QuorumRuleOff            // the majority rule is disabled, so Quorum of Voters suffice
+	FsyncRuleOff             // the fsync rule is disabled
+	OtherRuleOff             // another rule that the usual reason depends on is disabled
+	UnsyncedDataLost         // a power loss destroyed unsynced data that Member had acknowledged
+	LostValue                // Member did not find Value on its disk
+	LostEntries              // Member did not find N entries on its disk
+	FastClock                // the clock of Member, which times leases, runs too fast
 	NumReasons
 )
 
 // Evidence is one observation that supports an Explanation.
 type Evidence struct {
-	Mark      Mark
-	Statement Statement
-	Who       raft.ID
-	Client    int
-	Members   Members
-	Value     Value
-	N, Quorum int
-	Silence   Silence // set for NotHeard
-	Text      string  // client input or a server message
-	Span      Span
+	Mark           Mark
+	Statement      Statement
+	Member         raft.ID
+	Client         int
+	Members        Members
+	Value          Value
+	N, Quorum      int
+	HeartbeatFault HeartbeatFault // set for HeartbeatsMissing
+	Text           string         // client input or a server message
+	Span           Span
 }
 
 // Span is an interval of simulated time. The zero value means no interval.
@@ -71,7 +71,7 @@ type Mark uint8
 
 // The marks.
 const (
-	Plain Mark = iota
+	Neutral Mark = iota
 	Holds
 	Fails
 )
@@ -82,77 +82,77 @@ type Statement uint8
 // The statements. Their comments refer to fields of Evidence.
 const (
 	NoStatement           Statement = iota
-	CanWin                          // Who has or can get the votes of Members
-	LogBehind                       // Who cannot win: its log is too old
-	LogUpToDate                     // the log of Who is up to date
-	VotedFor                        // Who voted for Members
-	VotesTaken                      // Who cannot win: the votes of its term are taken
-	VotersHaveLeader                // Who cannot win: the voters hear from a leader
-	TimerStopped                    // Who cannot win: its clock is stopped
-	DiskStalled                     // Who cannot win: its disk is stalled
-	HasLeader                       // Who will hear from a leader before its timer expires
-	TooFewVotes                     // Who can get only the votes of Members
-	NextTimer                       // the election timer of Who expires in N ms
+	CanWin                          // Member has or can get the votes of Members
+	LogBehind                       // Member cannot win: its log is too old
+	LogUpToDate                     // the log of Member is up to date
+	VotedFor                        // Member voted for Members
+	VotesAlreadyCast                // Member cannot win: the votes of its term are taken
+	VotersHaveLeader                // Member cannot win: the voters hear from a leader
+	TimerStopped                    // Member cannot win: its clock is stopped
+	DiskStalled                     // Member cannot win: its disk is stalled
+	HasLeader                       // Member will hear from a leader before its timer expires
+	TooFewVotes                     // Member can get only the votes of Members
+	NextTimer                       // the election timer of Member expires in N ms
 	VoteCount                       // there are N votes, and Quorum are needed
 	ReplicaCount                    // there are N replicas, and Quorum are needed
-	AckCount                        // Who knows of N replicas
+	AckCount                        // Member knows of N replicas
 	ConnectedCount                  // N members are connected, and Quorum are needed
 	ReplicatedOn                    // Members store the entry
 	InFlightTo                      // the entry is in flight to Members
 	Unreachable                     // Members cannot be reached
-	AreDown                         // Members are down
-	ArePaused                       // Members are paused
+	MembersDown                     // Members are down
+	MembersPaused                   // Members are paused
 	OlderTerm                       // the entry is from an earlier term
-	LeaderHas                       // the leader Who has Value at that index
-	OtherEntry                      // the leader Who has an internal entry at that index
+	LeaderEntry                     // the leader Member has Value at that index
+	LeaderInternalEntry             // the leader Member has an internal entry at that index
 	ClientAcknowledged              // Client received a successful response
 	ClientNotAcknowledged           // Client never received a successful response
 	GrantedBy                       // Members granted their votes
 	RejectedBy                      // Members rejected the vote request
-	Reached                         // Who reaches Members
+	Reachable                       // Member reaches Members
 	Running                         // Members are running
 	AllConnected                    // all members are connected
-	LastHeard                       // Members holds the leader that was last heard from
-	Silent                          // no leader was heard from for N ms
-	NotHeard                        // the leader Who is not heard, because of Silence
-	Compared                        // the transaction has the comparison Text
-	Found                           // the comparison found Value
-	FoundNumber                     // the comparison found the number Text
+	LastKnownLeader                 // Members holds the leader that was last heard from
+	NoLeaderContact                 // no leader was heard from for N ms
+	HeartbeatsMissing               // the leader Member is not heard, because of HeartbeatFault
+	TxnCompare                      // the transaction has the comparison Text
+	CompareValue                    // the comparison found Value
+	CompareNumber                   // the comparison found the number Text
 	NoSuchKey                       // there is no such key
-	Newest                          // Value is the latest value
-	HasValue                        // Who has Value
-	ServedLocally                   // Who contacted no other member
+	LatestValue                     // Value is the latest value
+	HasValue                        // Member has Value
+	ServedLocally                   // Member contacted no other member
 	ReadInterval                    // Client read Value during Span
 	WriteInterval                   // Client wrote Value during Span
-	AssumesLock                     // Client believes that it holds the lock
+	LockPresumedHeld                // Client believes that it holds the lock
 	LeaseAlive                      // the lock's lease is alive
 	KeyExists                       // the lock's key exists
-	FirstInLine                     // the lock's key has the lowest create revision
+	FirstInQueue                    // the lock's key has the lowest create revision
 	HoldsLock                       // Client holds the lock Value
-	WantsLock                       // Client waits for the lock Value
+	WaitingForLock                  // Client waits for the lock Value
 	ServerMessage                   // Text is the member's error message
 	RuleOff                         // the rule Text is disabled
-	WereKilled                      // Members were killed
+	MembersKilled                   // Members were killed
 	LostPower                       // Members lost power
-	WereRestarted                   // Members restarted
-	BecameLeader                    // Who became leader
-	InNoLog                         // Value is in no log
-	StillStoredOn                   // Members still store Value
+	MembersRestarted                // Members restarted
+	BecameLeader                    // Member became leader
+	NotInAnyLog                     // Value is in no log
+	RemainingReplicas               // Members still store Value
 	RootCause                       // no earlier event caused this one
 	ResponsePending                 // Client has not received a response yet
 	CommandIssued                   // the user issued the command Text
-	RequestSent                     // Client sent a request to Who
-	MessageReceived                 // Who received a message from Members
-	WALWritten                      // Who wrote to its WAL without syncing yet
-	WALSynced                       // Who synced its WAL
-	EntryApplied                    // Who applied an entry
-	ResponseReceived                // Client received a response from Who
-	ValueMissing                    // Who did not find Value on its disk
-	EntriesMissing                  // Who did not find N entries on its disk
+	RequestSent                     // Client sent a request to Member
+	MessageReceived                 // Member received a message from Members
+	WALWritten                      // Member wrote to its WAL without syncing yet
+	WALSynced                       // Member synced its WAL
+	EntryApplied                    // Member applied an entry
+	ResponseReceived                // Client received a response from Member
+	ValueMissing                    // Member did not find Value on its disk
+	EntriesMissing                  // Member did not find N entries on its disk
 	InMemory                        // Members have the entry in memory only
 	CompactedTo                     // history is compacted at revision N
 	InCluster                       // Members belong to the cluster whose ID is Text
-	ClockRate                       // the clock of Who runs at Text times the nominal rate
+	ClockRate                       // the clock of Member runs at Text times the nominal rate
 	NumStatements
 )
 
@@ -164,8 +164,8 @@ type explainer struct {
 	a Explanation
 }
 
-// Why explains the situation m at the instant s.
-func Why(s *Instant, m *Situation) Explanation {
+// Explain explains the situation m at the instant s.
+func Explain(s *Instant, m *Situation) Explanation {
 	var r Reader
 	r.follow(s)
 	q := explainer{r: &r, s: s, g: &r.conn, a: Explanation{Situation: *m}}
@@ -180,7 +180,7 @@ func Why(s *Instant, m *Situation) Explanation {
 		q.a.Reason = q.without(m.Kind)
 	}
 	if q.a.Cause = q.cause(); q.a.Cause == 0 && m.Event != 0 {
-		q.add(Plain, RootCause, Evidence{})
+		q.add(Neutral, RootCause, Evidence{})
 	}
 	return q.a
 }
@@ -195,7 +195,7 @@ var evidenceFor = [kinds]func(*explainer){
 	NoQuorum:            (*explainer).noLeader,
 	CheckQuorumFailed:   (*explainer).noLeader,
 	AwaitingLeader:      (*explainer).noLeader,
-	ElectionTimeout:     (*explainer).silence,
+	ElectionTimeout:     (*explainer).electionTimeout,
 	AwaitingHeartbeat:   (*explainer).waits,
 	Elected:             (*explainer).votes,
 	Leading:             (*explainer).votes,
@@ -268,7 +268,7 @@ func (q *explainer) together(mark Mark, lead raft.ID, who *Members) {
 		q.add(mark, AllConnected, Evidence{})
 		return
 	}
-	q.add(mark, Reached, Evidence{Who: lead, Members: *who})
+	q.add(mark, Reachable, Evidence{Member: lead, Members: *who})
 }
 
 // compareToQuorum appends a line that compares n with the quorum size.

@@ -53,7 +53,7 @@ func TestWhy(t *testing.T) {
 			case "winners":
 				g := explain.ConnectivityOf(s.View())
 				for _, c := range g.Electabilities() {
-					fmt.Fprintf(&out, "n%d wins %v, votes %v, hurdle %d\n", c.Who, c.Wins, c.Votes.All(), c.Blocker)
+					fmt.Fprintf(&out, "n%d wins %v, votes %v, hurdle %d\n", c.Member, c.CanWin, c.Votes.All(), c.Blocker)
 				}
 			default:
 				t.Fatalf("%s: unknown command %q", d.Pos, d.Cmd)
@@ -114,13 +114,13 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 	var reader explain.Reader
 	m := reader.Read(now)
 	if who := raft.None; d.MaybeScanArgs(t, "member", &who) {
-		m = explain.OfMember(now.View, who)
+		m = explain.MemberSituation(now.View, who)
 	}
 	if (d.HasArg("promise") || d.HasArg("broken")) && m.Kind != explain.LostWrite {
 		m = explain.Situation{Kind: explain.InvariantViolated, Violation: now.Violation, Event: now.Violation.Event}
 	}
 	for {
-		a := explain.Why(now, &m)
+		a := explain.Explain(now, &m)
 		write(out, lang, &a)
 		if a.Cause == 0 || !d.HasArg("deep") {
 			break
@@ -129,7 +129,7 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 			t.Fatal(err)
 		}
 		now = scene(s)
-		now.Change = a.Blamed
+		now.Change = a.CauseChange
 		m = explain.AfterEvent(now)
 	}
 	if err := s.Seek(present); err != nil {
@@ -139,7 +139,7 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 
 func write(out *strings.Builder, l i18n.Lang, a *explain.Explanation) {
 	w, lines := i18n.Explain(l, a)
-	fmt.Fprintf(out, "%s | %s\n  %s\n", strings.TrimSpace(w.Name+" "+w.Headline), w.Text, w.Because)
+	fmt.Fprintf(out, "%s | %s\n  %s\n", strings.TrimSpace(w.Name+" "+w.Headline), w.Text, w.Reason)
 	for _, line := range lines {
 		fmt.Fprintf(out, "  %s %s", strings.TrimSpace(line.Name+" "+[...]string{"·", "✓", "✗"}[line.Mark]), line.Text)
 		if line.Span != (explain.Span{}) {

@@ -18,7 +18,7 @@ func (q *explainer) clusters() {
 		seen = append(seen, m.ClusterID)
 		who := q.pick(func(o *state.MemberView) bool { return o.ClusterID == m.ClusterID })
 		if who.Len() > 0 {
-			q.add(Plain, InCluster, Evidence{Members: who, Text: short(api.FormatClusterID(m.ClusterID))})
+			q.add(Neutral, InCluster, Evidence{Members: who, Text: short(api.FormatClusterID(m.ClusterID))})
 		}
 	}
 }
@@ -39,7 +39,8 @@ func (q *explainer) bootstrapEvent() uint64 {
 		if e == nil {
 			return 0
 		}
-		if e.Kind == event.UserCommand && e.Note.Code == event.NewClusterBootstrapped && e.Note.Member == q.a.Situation.Who {
+		if e.Kind == event.UserCommand && e.Note.Code == event.NewClusterBootstrapped &&
+			e.Note.Member == q.a.Situation.Member {
 			return id
 		}
 	}

@@ -30,10 +30,10 @@ func (q *explainer) lease() {
 	}
 	if m := q.g.Member(e.Member); m != nil && m.Clock.Rate > clock.NominalRate {
 		if m.Clock.Rate >= renewals*clock.NominalRate {
-			q.a.Reason, q.a.Situation.Who = FastClock, m.ID
+			q.a.Reason, q.a.Situation.Member = FastClock, m.ID
 		}
 		rate := strconv.FormatFloat(float64(m.Clock.Rate)/clock.NominalRate, 'f', -1, 64)
-		q.add(Fails, ClockRate, Evidence{Who: m.ID, Text: rate})
+		q.add(Fails, ClockRate, Evidence{Member: m.ID, Text: rate})
 	}
 }
 
@@ -42,7 +42,7 @@ func (q *explainer) locks() {
 	m := &q.a.Situation
 	a, b := q.lockConditions(m.Client, m.Value.Key), q.lockConditions(m.N, m.Value.Key)
 	if a && b {
-		q.a.Reason = BothHold
+		q.a.Reason = LockHeldTwice
 	}
 }
 
@@ -50,9 +50,9 @@ func (q *explainer) locks() {
 func (q *explainer) deadlock() {
 	m := &q.a.Situation
 	q.add(Holds, HoldsLock, Evidence{Client: m.Client, Value: m.Value})
-	q.add(Fails, WantsLock, Evidence{Client: m.Client, Value: m.Instead})
-	q.add(Holds, HoldsLock, Evidence{Client: m.N, Value: m.Instead})
-	q.add(Fails, WantsLock, Evidence{Client: m.N, Value: m.Value})
+	q.add(Fails, WaitingForLock, Evidence{Client: m.Client, Value: m.Replacement})
+	q.add(Holds, HoldsLock, Evidence{Client: m.N, Value: m.Replacement})
+	q.add(Fails, WaitingForLock, Evidence{Client: m.N, Value: m.Value})
 }
 
 // fenced lists the conditions of the lock that guarded a rejected write.
@@ -79,7 +79,7 @@ func (q *explainer) lockConditions(client int, name string) (all bool) {
 	if o == nil {
 		return false
 	}
-	facts := [...]Statement{AssumesLock, LeaseAlive, KeyExists, FirstInLine} // in the order of WhyNotHeld
+	facts := [...]Statement{LockPresumedHeld, LeaseAlive, KeyExists, FirstInQueue} // in the order of View.LockChecks
 	all = true
 	for i, c := range q.g.View.LockChecks(o) {
 		mark := Holds

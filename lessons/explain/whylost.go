@@ -13,7 +13,7 @@ import (
 var agreementRules = []string{
 	config.RuleMajority, "one-at-a-time", "one-pending-change", "conf-needs-own-term-commit",
 	"campaign-needs-applied-config", "vote-once", "persist-vote", "persist-term", "vote-after-fsync",
-	"votes-of-own-term", "acks-of-own-term", "wal-sync-vote", config.RuleWipedStaysOut,
+	"votes-of-own-term", "acks-of-own-term", "wal-sync-vote", config.RuleRejectWipedMember,
 }
 
 // durabilityRules are the rules that prevent committed writes from being lost.
@@ -122,7 +122,7 @@ func (q *explainer) newestOf(from, to raft.Index) (best Value) {
 
 // restarted explains what a restarted member lost.
 func (q *explainer) restarted() {
-	l := q.lostEntries(q.a.Situation.Who)
+	l := q.lostEntries(q.a.Situation.Member)
 	if l.to == 0 {
 		return
 	}
@@ -145,12 +145,12 @@ func (q *explainer) emptied(who raft.ID) bool {
 	}
 	one := Members{}
 	one.add(who)
-	q.group(Plain, LostPower, &one)
+	q.group(Neutral, LostPower, &one)
 	stmt := ValueMissing
 	if l.value.IsZero() {
 		stmt = EntriesMissing
 	}
-	q.add(Fails, stmt, Evidence{Who: who, Value: l.value, N: int(l.to - l.from)})
+	q.add(Fails, stmt, Evidence{Member: who, Value: l.value, N: int(l.to - l.from)})
 	return true
 }
 

@@ -13,7 +13,7 @@ import (
 
 // down explains why a member is not running.
 func (q *explainer) down() {
-	m := q.g.Member(q.a.Situation.Who)
+	m := q.g.Member(q.a.Situation.Member)
 	if m == nil || m.Up {
 		return
 	}
@@ -21,7 +21,7 @@ func (q *explainer) down() {
 	case state.DownCrashed:
 		q.a.Reason = Killed
 	case state.DownPowerOff:
-		q.a.Reason = PowerCut
+		q.a.Reason = PoweredOff
 		if !q.g.FsyncEnabled() {
 			q.a.Reason = UnsyncedDataLost
 			q.add(Fails, RuleOff, Evidence{Text: config.RuleFsync})
@@ -50,29 +50,29 @@ func (q *explainer) read() {
 	}
 	allowed, mark := o.Mode() == api.Local || o.LeaseRead, Fails
 	if allowed { // a stale result is permitted
-		mark = Plain
+		mark = Neutral
 	}
 	if o.State == api.OpDone {
-		q.add(Plain, HasValue, Evidence{Who: o.Via, Value: m.Value})
+		q.add(Neutral, HasValue, Evidence{Member: o.Via, Value: m.Value})
 	}
 	if m.Kind == StaleRead {
 		for _, w := range slices.Backward(q.g.View.Ops) {
-			if v := ValueTo(w, o.Key()); w.State == api.OpDone && unseen(q.g.View, w, o) && !v.IsZero() {
-				q.add(mark, Newest, Evidence{Value: v})
+			if v := ValueForKey(w, o.Key()); w.State == api.OpDone && unseen(q.g.View, w, o) && !v.IsZero() {
+				q.add(mark, LatestValue, Evidence{Value: v})
 				break
 			}
 		}
 	}
 	if w := newer(q.g.View, o); w != nil && m.Kind == ConcurrentRead {
 		q.add(
-			Plain,
+			Neutral,
 			WriteInterval,
-			Evidence{Client: w.Client(), Value: ValueTo(w, o.Key()), Span: Span{w.Called, w.Returned}},
+			Evidence{Client: w.Client(), Value: ValueForKey(w, o.Key()), Span: Span{w.CallTime, w.ReturnTime}},
 		)
-		q.add(Plain, ReadInterval, Evidence{Client: o.Client(), Value: m.Value, Span: Span{o.Called, o.Returned}})
+		q.add(Neutral, ReadInterval, Evidence{Client: o.Client(), Value: m.Value, Span: Span{o.CallTime, o.ReturnTime}})
 	}
 	if o.Mode() == api.Local {
-		q.add(Plain, ServedLocally, Evidence{Who: o.Via})
+		q.add(Neutral, ServedLocally, Evidence{Member: o.Via})
 	}
 	switch {
 	case m.Kind == StaleRead && allowed:
@@ -80,7 +80,7 @@ func (q *explainer) read() {
 	case m.Kind == StaleRead, o.Mode() == api.Local:
 		q.a.Reason = UnconfirmedRead
 	case o.LeaseRead:
-		q.a.Reason = TrustedLease
+		q.a.Reason = LeaseBasedRead
 	}
 	if lead := q.g.Leader; q.g.Member(o.Via) != nil && lead != nil && o.Via != lead.ID && !q.g.Connected(o.Via, lead.ID) {
 		one := Members{}
@@ -106,14 +106,14 @@ func (q *explainer) unmet() {
 			continue
 		}
 		u := o.Txn.FailedCompare
-		q.add(Plain, Compared, Evidence{Text: condition(&u.Compare)})
+		q.add(Neutral, TxnCompare, Evidence{Text: condition(&u.Compare)})
 		switch {
 		case u.Found == nil:
 			q.add(Fails, NoSuchKey, Evidence{Value: Value{Key: string(u.Compare.Key)}})
 		case u.Compare.Target == mvcc.CompareValue:
-			q.add(Fails, Found, Evidence{Value: Value{Key: string(u.Found.Key), Value: string(u.Found.Value)}})
+			q.add(Fails, CompareValue, Evidence{Value: Value{Key: string(u.Found.Key), Value: string(u.Found.Value)}})
 		default:
-			q.add(Fails, FoundNumber, Evidence{Text: fmt.Sprint(number(&u.Compare, u.Found))})
+			q.add(Fails, CompareNumber, Evidence{Text: fmt.Sprint(number(&u.Compare, u.Found))})
 		}
 		return
 	}

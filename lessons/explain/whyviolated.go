@@ -17,17 +17,17 @@ func (q *explainer) violation() {
 	if q.a.Situation.Violation.Name == "" {
 		q.a.Situation.Violation = q.s.Violation
 	}
-	q.a.Situation.Suspect = q.r.blames(q.s, &q.a.Situation)
+	q.a.Situation.Diagnosis = q.r.diagnosis(q.s, &q.a.Situation)
 	q.rulesOff()
-	ordered := q.blamedCommand(&q.a.Situation.Suspect)
+	ordered := q.causeCommand(&q.a.Situation.Diagnosis)
 	if op := q.lostOp(); op != nil {
 		q.clientStatus(op)
 		q.since(op)
 		if have := q.r.holders(op); have.Len() > 0 {
-			q.add(Plain, StillStoredOn, Evidence{Value: q.a.Situation.Value, Members: have})
+			q.add(Neutral, RemainingReplicas, Evidence{Value: q.a.Situation.Value, Members: have})
 			return
 		}
-		q.add(Fails, InNoLog, Evidence{Value: q.a.Situation.Value})
+		q.add(Fails, NotInAnyLog, Evidence{Value: q.a.Situation.Value})
 		return
 	}
 	b := &q.a.Situation.Violation
@@ -53,8 +53,8 @@ func (q *explainer) rulesOff() {
 	}
 }
 
-// blamedCommand adds the command that introduced x and reports whether it did. Disabled rules are left to rulesOff.
-func (q *explainer) blamedCommand(x *Suspect) bool {
+// causeCommand adds the command that introduced x and reports whether it did. Disabled rules are left to rulesOff.
+func (q *explainer) causeCommand(x *Diagnosis) bool {
 	e := q.event(x.Event)
 	if e == nil || e.Command() == nil || x.Cause == RuleDisabled {
 		return false
@@ -71,9 +71,9 @@ func (q *explainer) fewVotes(b *invariant.Violation) {
 			yes.add(id)
 		}
 	}
-	q.group(Plain, GrantedBy, &yes)
-	q.add(Fails, VoteCount, Evidence{N: b.N, Quorum: b.Of/2 + 1})
-	q.add(Fails, BecameLeader, Evidence{Who: b.Member})
+	q.group(Neutral, GrantedBy, &yes)
+	q.add(Fails, VoteCount, Evidence{N: b.N, Quorum: b.Total/2 + 1})
+	q.add(Fails, BecameLeader, Evidence{Member: b.Member})
 }
 
 // maxSteps is the maximum number of steps in the explanation of a violation.
@@ -96,7 +96,7 @@ func (q *explainer) since(op *api.Op) {
 
 // faultStatements maps the changes that can contribute to a lost write to statements.
 var faultStatements = map[fault.Kind]Statement{
-	fault.Killed: WereKilled, fault.PowerLost: LostPower, fault.Started: WereRestarted,
+	fault.Killed: MembersKilled, fault.PowerLost: LostPower, fault.Started: MembersRestarted,
 }
 
 // lossStep returns e as a step in the loss of a write, or the zero Evidence if e is irrelevant.
@@ -112,7 +112,7 @@ func lossStep(e *event.Event) Evidence {
 		return p
 	}
 	if slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceElected }) {
-		return Evidence{Statement: BecameLeader, Who: e.Member}
+		return Evidence{Statement: BecameLeader, Member: e.Member}
 	}
 	return Evidence{}
 }
@@ -140,7 +140,7 @@ func (q *explainer) causalChain() {
 }
 
 func (q *explainer) eventEvidence(e *event.Event, stmt Statement) Evidence {
-	p := Evidence{Statement: stmt, Who: e.Member}
+	p := Evidence{Statement: stmt, Member: e.Member}
 	if o := find(q.g.View, e.Op); o != nil {
 		p.Client = o.Client()
 	}

@@ -12,26 +12,26 @@ import (
 // noLeader lists which members can win an election and when the next election timer expires.
 func (q *explainer) noLeader() {
 	chances := q.g.Electabilities()
-	wins := slices.ContainsFunc(chances, func(c Electability) bool { return c.Wins })
+	wins := slices.ContainsFunc(chances, func(c Electability) bool { return c.CanWin })
 	switch kind := q.a.Situation.Kind; {
 	case q.g.MaxConnected < q.g.Quorum:
 		q.a.Reason, q.a.Situation.N = TooFewConnected, q.g.MaxConnected
 	case !wins && kind != SplitVote && !q.g.CanCommit:
-		q.a.Reason = NobodyWins
+		q.a.Reason = NoElectableMember
 	case kind == NoLeader:
-		q.a.Reason = TimersRun
+		q.a.Reason = TimersRunning
 	}
 	silent := raft.None
 	if quiet, ok := q.g.SilentLeader(); ok {
-		silent = quiet.Who
-		q.add(Fails, NotHeard, Evidence{Who: quiet.Who, Silence: quiet.Silence})
+		silent = quiet.Member
+		q.add(Fails, HeartbeatsMissing, Evidence{Member: quiet.Member, HeartbeatFault: quiet.HeartbeatFault})
 	}
 	for i := range chances {
 		q.a.Evidence = append(q.a.Evidence, chances[i].Evidence())
 	}
 	q.absent(func(id raft.ID) bool { return id != silent })
 	if who, left := q.nextTimer(); who != raft.None && len(chances) < 6 {
-		q.add(Plain, NextTimer, Evidence{Who: who, N: left})
+		q.add(Neutral, NextTimer, Evidence{Member: who, N: left})
 	}
 }
 
@@ -39,8 +39,8 @@ func (q *explainer) noLeader() {
 func (q *explainer) absent(of func(id raft.ID) bool) {
 	down := q.pick(func(m *state.MemberView) bool { return !m.Up && of(m.ID) })
 	frozen := q.pick(func(m *state.MemberView) bool { return m.Up && m.Paused && of(m.ID) })
-	q.group(Fails, AreDown, &down)
-	q.group(Fails, ArePaused, &frozen)
+	q.group(Fails, MembersDown, &down)
+	q.group(Fails, MembersPaused, &frozen)
 }
 
 // nextTimer returns the voter whose election timer expires first and its remaining time in milliseconds.
@@ -66,9 +66,9 @@ func (q *explainer) millis(ticks int) int {
 
 // votes lists the members that voted for the leader.
 func (q *explainer) votes() {
-	who := q.a.Situation.Who
+	who := q.a.Situation.Member
 	if q.a.Situation.Kind == Following {
-		who = q.a.Situation.Other
+		who = q.a.Situation.Peer
 	}
 	lead := q.g.Member(who)
 	if lead == nil {
@@ -118,32 +118,32 @@ func (q *explainer) timedOutFirst(lead *state.MemberView) bool {
 
 // vote explains why a member granted or rejected a vote.
 func (q *explainer) vote() {
-	c, v := q.g.Member(q.a.Situation.Other), q.g.Member(q.a.Situation.Who)
+	c, v := q.g.Member(q.a.Situation.Peer), q.g.Member(q.a.Situation.Member)
 	if c == nil || v == nil {
 		return
 	}
 	if q.g.behind(&c.Raft, &v.Raft) {
-		q.add(Fails, LogBehind, Evidence{Who: c.ID})
+		q.add(Fails, LogBehind, Evidence{Member: c.ID})
 	} else {
-		q.add(Holds, LogUpToDate, Evidence{Who: c.ID})
+		q.add(Holds, LogUpToDate, Evidence{Member: c.ID})
 	}
 	if v.Raft.Vote != raft.None && v.Raft.Vote != c.ID {
 		one := Members{}
 		one.add(v.Raft.Vote)
-		q.add(Fails, VotedFor, Evidence{Who: v.ID, Members: one})
+		q.add(Fails, VotedFor, Evidence{Member: v.ID, Members: one})
 	}
 }
 
-// silence explains an election timeout: how long the member waited and which leader it last heard from.
-func (q *explainer) silence() {
-	m := q.g.Member(q.a.Situation.Who)
+// electionTimeout explains an election timeout: how long the member waited and which leader it last heard from.
+func (q *explainer) electionTimeout() {
+	m := q.g.Member(q.a.Situation.Member)
 	if m == nil {
 		return
 	}
 	if e := q.event(q.a.Situation.Event); e != nil && len(e.Trace) > 0 {
 		for i := range e.Trace {
 			if e.Trace[i].Kind == raft.TraceTimeout {
-				q.add(Plain, Silent, Evidence{N: q.millis(int(e.Trace[i].N))})
+				q.add(Neutral, NoLeaderContact, Evidence{N: q.millis(int(e.Trace[i].N))})
 			}
 		}
 	}
@@ -152,12 +152,12 @@ func (q *explainer) silence() {
 
 // waits adds when a member will campaign and whether it can win.
 func (q *explainer) waits() {
-	m := q.g.Member(q.a.Situation.Who)
+	m := q.g.Member(q.a.Situation.Member)
 	if m == nil {
 		return
 	}
-	q.lost(q.a.Situation.Other)
-	q.add(Plain, NextTimer, Evidence{Who: m.ID, N: q.millis(m.Raft.Timeout - m.Raft.Elapsed)})
+	q.lost(q.a.Situation.Peer)
+	q.add(Neutral, NextTimer, Evidence{Member: m.ID, N: q.millis(m.Raft.Timeout - m.Raft.Elapsed)})
 	if q.g.IsVoter(m.ID) {
 		chance := q.g.electability(m)
 		q.a.Evidence = append(q.a.Evidence, chance.Evidence())
@@ -171,14 +171,14 @@ func (q *explainer) lost(lead raft.ID) {
 	}
 	one := Members{}
 	one.add(lead)
-	q.group(Plain, LastHeard, &one)
-	l, m := q.g.Member(lead), q.g.Member(q.a.Situation.Who)
+	q.group(Neutral, LastKnownLeader, &one)
+	l, m := q.g.Member(lead), q.g.Member(q.a.Situation.Member)
 	if !l.Up {
-		q.group(Fails, AreDown, &one)
-	} else if why := q.g.silence(l, m); why == LinkCut {
+		q.group(Fails, MembersDown, &one)
+	} else if why := q.g.heartbeatFault(l, m); why == LinkCut {
 		q.group(Fails, Unreachable, &one)
-	} else if why != Heard && q.g.heartbeatOverdue(m) {
-		q.add(Fails, NotHeard, Evidence{Who: lead, Silence: why})
+	} else if why != NoHeartbeatFault && q.g.heartbeatOverdue(m) {
+		q.add(Fails, HeartbeatsMissing, Evidence{Member: lead, HeartbeatFault: why})
 	}
 }
 

@@ -25,9 +25,9 @@ func (q *explainer) replicas() {
 	late := !done && n >= q.g.Quorum && known < q.g.Quorum && q.g.leaderWith(m) != nil
 	switch {
 	case late:
-		q.a.Reason, m.Who = AcksPending, q.g.leaderWith(m).ID
+		q.a.Reason, m.Member = AcksPending, q.g.leaderWith(m).ID
 	case q.g.leaderWith(m) == nil && !done && m.Kind != WriteTimedOut:
-		m.Value, q.a.Reason = q.value(op), NoLeaderHas
+		m.Value, q.a.Reason = q.value(op), NotInLeaderLog
 	case m.Kind == Replicating:
 		q.a.Reason = TooFewReplicas
 	}
@@ -39,7 +39,7 @@ func (q *explainer) replicas() {
 		q.missing(&have)
 	}
 	if q.compareToQuorum(ReplicaCount, n); late {
-		q.add(Fails, AckCount, Evidence{Who: m.Who, N: known})
+		q.add(Fails, AckCount, Evidence{Member: m.Member, N: known})
 	}
 	if e, lead := q.g.leaderEntry(m); lead != nil && !done && e.Term < lead.Raft.Term {
 		q.add(Fails, OlderTerm, Evidence{})
@@ -57,8 +57,8 @@ func (q *explainer) requested() {
 // proposalLost explains a write that was lost while being forwarded.
 func (q *explainer) proposalLost() {
 	m, op := &q.a.Situation, q.op()
-	q.add(Plain, RequestSent, Evidence{Client: m.Client, Who: m.Who})
-	q.add(Fails, InNoLog, Evidence{Value: m.Value})
+	q.add(Neutral, RequestSent, Evidence{Client: m.Client, Member: m.Member})
+	q.add(Fails, NotInAnyLog, Evidence{Value: m.Value})
 	q.clientStatus(op)
 }
 
@@ -96,7 +96,7 @@ func (q *explainer) value(op *api.Op) Value {
 
 // missing explains why the members outside have do not store the write.
 func (q *explainer) missing(have *Members) {
-	from := q.a.Situation.Who
+	from := q.a.Situation.Member
 	if l := q.g.leaderWith(&q.a.Situation); l != nil {
 		from = l.ID
 	}
@@ -109,7 +109,7 @@ func (q *explainer) missing(have *Members) {
 		return q.g.Running(id) && id != from && !q.g.Connected(from, id)
 	}))
 	if q.g.leaderWith(&q.a.Situation) != nil {
-		q.group(Plain, InFlightTo, rest(func(id raft.ID) bool { return id == from || q.g.Connected(from, id) }))
+		q.group(Neutral, InFlightTo, rest(func(id raft.ID) bool { return id == from || q.g.Connected(from, id) }))
 	}
 }
 
@@ -156,11 +156,11 @@ func (q *explainer) clientStatus(o *api.Op) {
 	switch {
 	case o == nil:
 	case o.State == api.OpPending:
-		q.add(Plain, ResponsePending, Evidence{Client: o.Client()})
+		q.add(Neutral, ResponsePending, Evidence{Client: o.Client()})
 	case o.State == api.OpDone:
 		q.add(Holds, ClientAcknowledged, Evidence{Client: o.Client()})
 	default:
-		q.add(Plain, ClientNotAcknowledged, Evidence{Client: o.Client()})
+		q.add(Neutral, ClientNotAcknowledged, Evidence{Client: o.Client()})
 	}
 }
 
@@ -169,14 +169,14 @@ func (q *explainer) clientStatus(o *api.Op) {
 func (q *explainer) dropped() {
 	m := &q.a.Situation
 	have := q.pick(func(o *state.MemberView) bool { return q.stores(o, m) })
-	q.group(Plain, ReplicatedOn, &have)
+	q.group(Neutral, ReplicatedOn, &have)
 	if q.g.Leader != nil {
 		if e, ok := q.g.Leader.Raft.Entry(m.Index); ok && e.Term != m.Term {
-			stmt, v := LeaderHas, q.r.Written(q.g.View, &e)
+			stmt, v := LeaderEntry, q.r.WriteOf(q.g.View, &e)
 			if v.IsZero() {
-				stmt = OtherEntry
+				stmt = LeaderInternalEntry
 			}
-			q.add(Holds, stmt, Evidence{Who: q.g.Leader.ID, Value: v})
+			q.add(Holds, stmt, Evidence{Member: q.g.Leader.ID, Value: v})
 		}
 	}
 	q.clientStatus(opOf(q.g.View, m.Term, m.Index))

@@ -76,7 +76,7 @@ func (c *catalog) parse(name, text string) error {
 		if _, exists := c.byKey[key]; exists {
 			return fmt.Errorf("%s:%d: duplicate key %s", name, n, key)
 		}
-		message, l := locale.Same(unquote(english)), English+1
+		message, l := locale.Untranslated(unquote(english)), English+1
 		for ; l < locale.NumLangs && strings.HasPrefix(text, " "); l++ {
 			line, text, _ = strings.Cut(text, "\n")
 			message[l], n = unquote(line), n+1

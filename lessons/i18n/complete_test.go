@@ -159,7 +159,7 @@ func parseTraceField(t *testing.T, f *raft.TraceEvent, word string) {
 	}
 	name, number, _ := strings.Cut(word, "=")
 	into := map[string]any{
-		"peer": &f.Peer, "term": &f.Term, "index": &f.Index, "old": &f.Old, "n": &f.N, "of": &f.Of,
+		"peer": &f.Peer, "term": &f.Term, "index": &f.Index, "old": &f.Aux, "n": &f.N, "of": &f.Total,
 	}
 	if _, err := fmt.Sscan(number, into[name]); err != nil {
 		t.Fatalf("%q: %v", word, err)
@@ -201,7 +201,9 @@ func TestEveryRuleHasText(t *testing.T) {
 func TestEveryConditionHasText(t *testing.T) {
 	for _, holds := range []bool{true, false} {
 		for c := raft.Condition(1); c < raft.NumConditions; c++ {
-			list := []raft.ConditionCheck{{Condition: c, Holds: holds, Peer: 2, Term: 3, Index: 4, Old: 2, N: 2, Of: 5, Need: 3}}
+			list := []raft.ConditionCheck{
+				{Condition: c, Holds: holds, Peer: 2, Term: 3, Index: 4, Local: 2, N: 2, Total: 5, Quorum: 3},
+			}
 			en, zh := Conditions(English, list)[0], Conditions(Chinese, list)[0]
 			checkText(t, fmt.Sprint("condition ", c), String{en.Text, zh.Text})
 		}
@@ -219,7 +221,8 @@ func TestEveryLockTransitionHasText(t *testing.T) {
 	for kind := event.TransitionKind(1); kind < event.NumTransitionKinds; kind++ {
 		for _, election := range []bool{false, true} {
 			turn := event.LockTransition{Kind: kind, Client: 1, Election: election, Name: "l", Token: 4, Text: "l/1"}
-			checkText(t, fmt.Sprint("lock transition ", kind), String{LockTransition(English, &turn), LockTransition(Chinese, &turn)})
+			checkText(t, fmt.Sprint("lock transition ", kind),
+				String{LockTransition(English, &turn), LockTransition(Chinese, &turn)})
 		}
 	}
 }

@@ -42,12 +42,12 @@ func Conditions(l Lang, list []raft.ConditionCheck) []Condition {
 	out := make([]Condition, len(list))
 	for i, c := range list {
 		if c.Condition == raft.IfTimeout {
-			c.N = c.Of - c.N // the remaining ticks are more useful than the elapsed ones
+			c.N = c.Total - c.N // the remaining ticks are more useful than the elapsed ones
 		}
 		out[i] = Condition{Holds: c.Holds, Text: locale.Format(raftConditions[c.Condition].in(l, c.Holds),
 			"peer", Member(c.Peer), "term", strconv.FormatUint(uint64(c.Term), 10),
-			"index", strconv.FormatUint(uint64(c.Index), 10), "old", strconv.FormatUint(c.Old, 10),
-			"n", strconv.Itoa(c.N), "need", strconv.Itoa(c.Need),
+			"index", strconv.FormatUint(uint64(c.Index), 10), "old", strconv.FormatUint(c.Local, 10),
+			"n", strconv.Itoa(c.N), "need", strconv.Itoa(c.Quorum),
 		)}
 	}
 	return out

@@ -26,20 +26,20 @@ func Guest(write int) string {
 	return guests[1+(write-1)%(len(guests)-1)]
 }
 
-// CopyKind returns the name of the model's replication scheme, its rule, and an experiment to try.
-func CopyKind(l Lang, w *copies.Model) (name, rule, try string) {
-	name = copyNames[w.Kind].In(l, "w", Number(w.W), "r", Number(w.R), "n", Number(len(w.Copies)))
+// ReplicationScheme returns the name of the model's replication scheme, its rule, and an experiment to try.
+func ReplicationScheme(l Lang, w *copies.Model) (name, rule, try string) {
+	name = copyNames[w.Kind].In(l, "w", Number(w.W), "r", Number(w.R), "n", Number(len(w.Replicas)))
 	return name, copyRules[w.Kind][l], copyTries[w.Kind][l]
 }
 
-// CopyNews describes an event in the model.
-func CopyNews(l Lang, n copies.Event) string {
+// ReplicationEvent describes an event in the model.
+func ReplicationEvent(l Lang, n copies.Event) string {
 	who := Guest(n.Write)
-	return copyNews[n.Code].In(l, "n", Number(n.Copy), "who", who, "name", strings.ToUpper(who[:1])+who[1:])
+	return copyNews[n.Code].In(l, "n", Number(n.Replica), "who", who, "name", strings.ToUpper(who[:1])+who[1:])
 }
 
-// CopyKeys returns the key hints of the model in two groups: actions, and keys that start over.
-func CopyKeys(l Lang, w *copies.Model) [2][]string {
+// ReplicationKeyHints returns the key hints of the model in two groups: actions, and keys that start over.
+func ReplicationKeyHints(l Lang, w *copies.Model) [2][]string {
 	act := []String{
 		Text("copies-key.book"),
 		Text("copies-key.next"),
@@ -56,20 +56,20 @@ func CopyKeys(l Lang, w *copies.Model) [2][]string {
 	var keys [2][]string
 	for i, all := range [][]String{act, begin} {
 		for _, p := range all {
-			keys[i] = append(keys[i], p.In(l, "n", Number(len(w.Copies))))
+			keys[i] = append(keys[i], p.In(l, "n", Number(len(w.Replicas))))
 		}
 	}
 	return keys
 }
 
-// CopiesTable returns a table that shows, for each replication scheme, what happens to a write when copy 1 fails. The
-// first row is the header.
-func CopiesTable(l Lang) [][]string {
+// ReplicationTable returns a table that shows, for each replication scheme, what happens to a write when copy 1 fails.
+// The first row is the header.
+func ReplicationTable(l Lang) [][]string {
 	rows := [][]string{{"", Text("copies-table.at-first")[l], Text("copies-table.then")[l]}}
 	add := func(k copies.Kind, w, r int) {
-		name, _, _ := CopyKind(l, copies.New(k, 3, w, r))
+		name, _, _ := ReplicationScheme(l, copies.New(k, 3, w, r))
 		answered, after := copies.CrashAfterAck(k, 3, w, r)
-		rows = append(rows, []string{name, CopyNews(l, answered), CopyNews(l, after)})
+		rows = append(rows, []string{name, ReplicationEvent(l, answered), ReplicationEvent(l, after)})
 	}
 	for k := copies.One; k < copies.Quorum; k++ {
 		add(k, 0, 0)

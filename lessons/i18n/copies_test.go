@@ -10,13 +10,13 @@ import (
 func TestEveryReplicationSchemeHasText(t *testing.T) {
 	for k := range copies.NumKinds {
 		w := copies.New(k, 3, 2, 2)
-		_, rule, try := CopyKind(English, w)
-		_, ruleZH, tryZH := CopyKind(Chinese, w)
+		_, rule, try := ReplicationScheme(English, w)
+		_, ruleZH, tryZH := ReplicationScheme(Chinese, w)
 		i18ntest.CheckSentence(t, rule, ruleZH)
 		i18ntest.CheckSentence(t, try, tryZH)
 	}
 	for c := range copies.NumCodes {
-		n := copies.Event{Code: c, Copy: 2, Write: 1}
-		i18ntest.CheckSentence(t, CopyNews(English, n), CopyNews(Chinese, n))
+		n := copies.Event{Code: c, Replica: 2, Write: 1}
+		i18ntest.CheckSentence(t, ReplicationEvent(English, n), ReplicationEvent(Chinese, n))
 	}
 }

@@ -18,7 +18,7 @@ func TestEveryDeviationHasText(t *testing.T) {
 		c.Off = []string{r.Name}
 		u := explain.Deviation{Off: c.DisabledEtcdRules()}
 		en, zh := Deviation(English, u, 1), Deviation(Chinese, u, 1)
-		if !c.FollowedByEtcd(r.Name) {
+		if !c.EnabledInEtcd(r.Name) {
 			if en != "" || zh != "" {
 				t.Errorf("etcd does not follow %s: %q, %q", r.Name, en, zh)
 			}
@@ -40,7 +40,7 @@ func TestEveryDeviationHasText(t *testing.T) {
 }
 
 func TestDeviationOfSeveralRules(t *testing.T) {
-	paper, timers := explain.Deviation{Off: config.OffInPaper}, Text("deviation-more.timers")
+	paper, timers := explain.Deviation{Off: config.RulesNotInPaper}, Text("deviation-more.timers")
 	for _, c := range []struct {
 		u      explain.Deviation
 		most   int

@@ -48,8 +48,8 @@ func findCommandErrors(err error) (all []*errdefs.CommandError) {
 func commandError(l Lang, r *errdefs.CommandError) string {
 	return locale.Format(withPosition(l, commandErrors[string(r.Reason)][l], r),
 		"member", Member(r.Member), "client", "c"+strconv.Itoa(r.Client),
-		"n", strconv.FormatInt(r.N, 10), "of", strconv.FormatInt(r.Of, 10), "for", r.Duration.String(),
-		"text", r.Text, "known", alternatives(l, r.Known), "flag", flagValues[r.Text][l],
+		"n", strconv.FormatInt(r.N, 10), "of", strconv.FormatInt(r.Limit, 10), "for", r.Duration.String(),
+		"text", r.Text, "known", alternatives(l, r.Alternatives), "flag", flagValues[r.Text][l],
 		"state", ContenderState(l, r.State), "why", r.Detail, "said", parenthesized(l, r.Detail),
 		"word", quoteInput(l, r.Text), "what", nouns[string(r.Noun)][l], "write", r.Hint, "range", numberRange(l, r),
 		"instead", advice(l, r), "so", hintClause(l, r.Hint),
@@ -132,18 +132,18 @@ func suggestion(l Lang, r *errdefs.CommandError) string {
 	switch {
 	case r.Suggestion != "":
 		return locale.Format(Text("error-more.did-you-mean")[l], "near", r.Suggestion)
-	case len(r.Known) > 0:
-		return locale.Format(Text("error-more.want")[l], "known", alternatives(l, r.Known))
+	case len(r.Alternatives) > 0:
+		return locale.Format(Text("error-more.want")[l], "known", alternatives(l, r.Alternatives))
 	}
 	return locale.Format(Text("error-more.page")[l], "page", r.Hint)
 }
 
 // numberRange describes the valid range of a number.
 func numberRange(l Lang, r *errdefs.CommandError) string {
-	if r.Of > math.MaxInt32 {
+	if r.Limit > math.MaxInt32 {
 		return Text("error-more.from").With(l, "from", r.N)
 	}
-	return Text("error-more.from-to").With(l, "from", r.N, "to", r.Of)
+	return Text("error-more.from-to").With(l, "from", r.N, "to", r.Limit)
 }
 
 // flagValues describes the values of each of etcd's flags.

@@ -36,10 +36,10 @@ func (n Names) Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLin
 	}
 	if a.Reason != explain.DefaultReason {
 		reason := reasons[a.Reason][l]
-		if all := groupReasons[a.Reason][l]; all != "" && a.Situation.All != 0 {
+		if all := groupReasons[a.Reason][l]; all != "" && a.Situation.Affected != 0 {
 			reason = all
 		}
-		w.Because = locale.Format(reason, n.arguments(l, &a.Situation)...)
+		w.Reason = locale.Format(reason, n.arguments(l, &a.Situation)...)
 	}
 	lines := make([]EvidenceLine, len(a.Evidence))
 	for i := range a.Evidence {
@@ -53,16 +53,16 @@ func Evidence(l Lang, p *explain.Evidence) EvidenceLine { return Names(nil).evid
 
 func (n Names) evidence(l Lang, p *explain.Evidence) EvidenceLine {
 	out := EvidenceLine{Mark: p.Mark, Span: p.Span}
-	if p.Who != 0 {
-		out.Name = Member(p.Who)
+	if p.Member != 0 {
+		out.Name = Member(p.Member)
 	}
 	out.Text = locale.Format(evidenceTexts[p.Statement][l],
 		"members", strings.Join(MemberNames(p.Members.All()), " "), "client", n.Client(l, p.Client),
 		"value", Value(l, p.Value), "key", truncate(p.Value.Key, keyRunes),
 		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Quorum), "text", p.Text,
 	)
-	if p.Statement == explain.NotHeard && p.Silence != explain.Heard {
-		out.Text = Text("silence." + p.Silence.String() + ".short")[l]
+	if p.Statement == explain.HeartbeatsMissing && p.HeartbeatFault != explain.NoHeartbeatFault {
+		out.Text = Text("silence." + p.HeartbeatFault.String() + ".short")[l]
 	}
 	return out
 }
@@ -70,7 +70,7 @@ func (n Names) evidence(l Lang, p *explain.Evidence) EvidenceLine {
 var causes = Each("cause.*", explain.NumCauses)
 
 // likelyCause describes the most likely cause of a violation. It returns "" if none was looked for.
-func likelyCause(l Lang, s *explain.Suspect) string {
-	return causes[s.Cause].In(l, "who", Member(s.Who), "rule", s.Rule,
+func likelyCause(l Lang, s *explain.Diagnosis) string {
+	return causes[s.Cause].In(l, "who", Member(s.Member), "rule", s.Rule,
 		"from", strconv.FormatInt(s.From, 10), "to", strconv.FormatInt(s.To, 10))
 }

@@ -16,15 +16,15 @@ func TestEveryExplanationHasText(t *testing.T) {
 		a := explain.Explanation{Situation: *example(explain.NoLeader), Reason: r}
 		en, _ := Explain(English, &a)
 		zh, _ := Explain(Chinese, &a)
-		i18ntest.CheckSentence(t, en.Because, zh.Because)
-		a.Situation.All = 1<<1 | 1<<2 | 1<<3
+		i18ntest.CheckSentence(t, en.Reason, zh.Reason)
+		a.Situation.Affected = 1<<1 | 1<<2 | 1<<3
 		en, _ = Explain(English, &a)
 		zh, _ = Explain(Chinese, &a)
-		i18ntest.CheckSentence(t, en.Because, zh.Because)
+		i18ntest.CheckSentence(t, en.Reason, zh.Reason)
 	}
 	value := explain.Value{Key: "a", Value: "1"}
 	for fact := explain.NoStatement + 1; fact < explain.NumStatements; fact++ {
-		p := explain.Evidence{Statement: fact, Who: 1, Client: 1, Value: value, N: 2, Quorum: 3, Text: "x"}
+		p := explain.Evidence{Statement: fact, Member: 1, Client: 1, Value: value, N: 2, Quorum: 3, Text: "x"}
 		for _, l := range []Lang{English, Chinese} {
 			line := Evidence(l, &p)
 			known := line.Text != "" || strings.Contains(evidenceTexts[fact][l], "{members}")
@@ -39,10 +39,10 @@ func TestEveryStatementHasSpokenText(t *testing.T) {
 	for fact := explain.NoStatement + 1; fact < explain.NumStatements; fact++ {
 		for _, mark := range []explain.Mark{explain.Holds, explain.Fails} {
 			p := explain.Evidence{
-				Mark: mark, Statement: fact, Who: 1, Client: 1, Value: explain.Value{Key: "a", Value: "1"},
+				Mark: mark, Statement: fact, Member: 1, Client: 1, Value: explain.Value{Key: "a", Value: "1"},
 				N: 2, Quorum: 3, Text: "x",
 			}
-			i18ntest.CheckSentence(t, Names(nil).EvidenceAloud(English, &p), Names(nil).EvidenceAloud(Chinese, &p))
+			i18ntest.CheckSentence(t, Names(nil).EvidenceSentence(English, &p), Names(nil).EvidenceSentence(Chinese, &p))
 		}
 	}
 }

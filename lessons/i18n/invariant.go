@@ -21,10 +21,10 @@ func (n Names) violation(l Lang, v *invariant.Violation) string {
 		fact = TraceEvent(l, v.Member, &v.Trace)
 	}
 	return locale.Format(violations[v.Kind][l],
-		"member", Member(v.Member), "peer", Member(v.Peer), "first", Member(raft.ID(v.Other)),
+		"member", Member(v.Member), "peer", Member(v.Peer), "first", Member(raft.ID(v.Conflict)),
 		"client", n.Client(l, v.Client),
 		"term", number(uint64(v.Term)), "index", number(uint64(v.Index)), "rev", strconv.FormatInt(v.Rev, 10),
-		"other", number(v.Other), "n", strconv.Itoa(v.N), "of", strconv.Itoa(v.Of), "text", v.Text, "fact", fact,
+		"other", number(v.Conflict), "n", strconv.Itoa(v.N), "of", strconv.Itoa(v.Total), "text", v.Text, "fact", fact,
 		"said", parenthesized(l, v.Text), "down", DownReason(l, v.Text),
 	)
 }

@@ -46,7 +46,7 @@ func TestEveryViolationHasText(t *testing.T) {
 	for b := range invariant.NumViolationKinds {
 		if b != invariant.RaftAssertionFailed {
 			seen = append(seen, invariant.Violation{
-				Kind: b, Member: 2, Peer: 3, Client: 1, Term: 4, Index: 7, Rev: 5, Other: 6, N: 2, Of: 3, Text: "x",
+				Kind: b, Member: 2, Peer: 3, Client: 1, Term: 4, Index: 7, Rev: 5, Conflict: 6, N: 2, Total: 3, Text: "x",
 			})
 		}
 	}

@@ -31,5 +31,5 @@ func DiskLabel(l Lang, m *state.MemberView) string {
 
 var roles = Each("role.*", explain.Kind(explain.NumKinds))
 
-// HandoutRole names the role of a member, given the kind of situation that explain.OfMember returns for it.
+// HandoutRole names the role of a member, given the kind of situation that explain.MemberSituation returns for it.
 func HandoutRole(l Lang, k explain.Kind) string { return roles[k][l] }

@@ -28,8 +28,8 @@ func MemberNames(ids []raft.ID) []string {
 // Members returns a list of members, such as "n1, n2, n3".
 func Members(l Lang, ids []raft.ID) string { return List(l, MemberNames(ids)) }
 
-// MembersAloud returns a list of members for use in a sentence, such as "n1, n2 and n3".
-func MembersAloud(l Lang, ids []raft.ID) string {
+// MemberList returns a list of members for use in a sentence, such as "n1, n2 and n3".
+func MemberList(l Lang, ids []raft.ID) string {
 	last := len(ids) - 1
 	if last < 1 {
 		return Members(l, ids)

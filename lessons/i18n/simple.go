@@ -19,7 +19,7 @@ var (
 // simpleTemplate returns the simple narration of a situation. It is empty for special cases, which keep the usual text.
 func simpleTemplate(l Lang, m *explain.Situation) Narration {
 	switch {
-	case m.Joint || m.NoFsync || m.Uncertain || m.Disconnected || m.Value.If || m.Voters < 2,
+	case m.Joint || m.NoFsync || m.Uncertain || m.Disconnected || m.Value.Conditional || m.Voters < 2,
 		m.Kind == explain.TwoLeaders && m.Term != 0, m.Kind == explain.LogTruncated && m.N > 1:
 		return Narration{}
 	case m.Kind == explain.FreshRead && m.Value.NotFound:
@@ -55,14 +55,14 @@ func (n Names) ExplainSimply(l Lang, a *explain.Explanation) (Narration, []Evide
 	if a.Reason == explain.LockHeld { // keep only the position in the queue
 		evidence = evidence[max(0, len(evidence)-1):]
 	}
-	if m.Kind == explain.InvariantViolated && m.Suspect.Cause == explain.RuleDisabled {
+	if m.Kind == explain.InvariantViolated && m.Diagnosis.Cause == explain.RuleDisabled {
 		evidence = []EvidenceLine{{Text: Text("play.promised").In(l, "promise", Invariant(l, m.Violation.Name))}}
 	}
 	if a.Reason == explain.DefaultReason && m.Kind == explain.AwaitingLeader {
 		evidence = nil // it lists who can win an election, which is beside the point
 	}
 	if a.Reason == explain.DefaultReason || a.Reason == explain.LockHeld {
-		w.Because = cmp.Or(locale.Format(simpleTemplate(l, m).Because, n.arguments(l, m)...), w.Because)
+		w.Reason = cmp.Or(locale.Format(simpleTemplate(l, m).Reason, n.arguments(l, m)...), w.Reason)
 	}
 	return w, evidence
 }

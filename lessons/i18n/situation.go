@@ -16,7 +16,7 @@ type Narration struct {
 	Name     string // optional subject that precedes the headline, such as "n5"
 	Headline string // such as "ELECTION"
 	Text     string // what is happening
-	Because  string // why, in one sentence
+	Reason   string // why, in one sentence
 	Hint     string // what the user can do next; includes the space that separates it from Text
 }
 
@@ -29,14 +29,14 @@ func template(l Lang, key string) Narration {
 	}
 	return Narration{
 		Name: strings.TrimSpace(name), Headline: strings.TrimSpace(headline),
-		Text: Text(key)[l], Because: Text(key + ".because")[l], Hint: Text(key + ".do")[l],
+		Text: Text(key)[l], Reason: Text(key + ".because")[l], Hint: Text(key + ".do")[l],
 	}
 }
 
 // override applies the variant that the catalog has under key, if there is one.
 func (t *Narration) override(l Lang, key string) {
 	if v := template(l, key); v.Text != "" {
-		t.Headline, t.Because = cmp.Or(v.Headline, t.Headline), cmp.Or(v.Because, t.Because)
+		t.Headline, t.Reason = cmp.Or(v.Headline, t.Headline), cmp.Or(v.Reason, t.Reason)
 		t.Text, t.Hint = v.Text, v.Hint
 	}
 }
@@ -47,18 +47,18 @@ var variants = [...]struct {
 	suffix  string
 	applies func(*explain.Situation) bool
 }{
-	{".if", func(s *explain.Situation) bool { return s.Value.If }},
+	{".if", func(s *explain.Situation) bool { return s.Value.Conditional }},
 	{".no-fsync", func(s *explain.Situation) bool { return s.NoFsync }},
 	{".partitioned", func(s *explain.Situation) bool { return s.Partitioned }},
 	{".joint", func(s *explain.Situation) bool { return s.Joint }},
 	{".uncertain", func(s *explain.Situation) bool { return s.Uncertain }},
-	{".several", func(s *explain.Situation) bool { return s.All != 0 }},
-	{".on-leader", func(s *explain.Situation) bool { return s.Who != raft.None }},
+	{".several", func(s *explain.Situation) bool { return s.Affected != 0 }},
+	{".on-leader", func(s *explain.Situation) bool { return s.Member != raft.None }},
 	{".same-term", func(s *explain.Situation) bool { return s.Term != 0 }},
-	{".joins", func(s *explain.Situation) bool { return s.Joins }},
+	{".joins", func(s *explain.Situation) bool { return s.NewMember }},
 	{".disconnected", func(s *explain.Situation) bool { return s.Disconnected }},
-	{".no-leader", func(s *explain.Situation) bool { return s.Other == raft.None }},
-	{".campaigning", func(s *explain.Situation) bool { return s.Other != raft.None }},
+	{".no-leader", func(s *explain.Situation) bool { return s.Peer == raft.None }},
+	{".campaigning", func(s *explain.Situation) bool { return s.Peer != raft.None }},
 	{".many", func(s *explain.Situation) bool { return s.N > 1 }},
 	{".no-owner", func(s *explain.Situation) bool { return s.Client == 0 }},
 }
@@ -76,15 +76,15 @@ func (n Names) Situation(l Lang, s *explain.Situation) Narration {
 		}
 	}
 	if s.Kind == explain.SilentLeader {
-		t.override(l, "silence."+s.Silence.String())
+		t.override(l, "silence."+s.HeartbeatFault.String())
 	}
 	args := n.arguments(l, s)
-	t.Text, t.Because = locale.Format(t.Text, args...), locale.Format(t.Because, args...)
+	t.Text, t.Reason = locale.Format(t.Text, args...), locale.Format(t.Reason, args...)
 	if s.Kind == explain.InvariantViolated {
 		t.Text = n.violation(l, &s.Violation)
 	}
-	if cause := likelyCause(l, &s.Suspect); cause != "" {
-		t.Because = cause
+	if cause := likelyCause(l, &s.Diagnosis); cause != "" {
+		t.Reason = cause
 		if s.Kind == explain.InvariantViolated {
 			t.Text += l.Space() + cause
 		}
@@ -119,9 +119,9 @@ func (n Names) arguments(l Lang, s *explain.Situation) []string {
 		key = truncate(s.Value.Key, keyRunes)
 	}
 	return []string{
-		"who", Member(s.Who), "all", memberGroup(l, s.All.Members()), "other", Member(s.Other),
+		"who", Member(s.Member), "all", memberGroup(l, s.Affected.Members()), "other", Member(s.Peer),
 		"client", n.Client(l, s.Client), "rival", n.Client(l, s.N), "c", n.abbreviation(s.Client),
-		"value", Value(l, s.Value), "seen", changeText(l, s.Value), "instead", Value(l, s.Instead), "key", key,
+		"value", Value(l, s.Value), "seen", changeText(l, s.Value), "instead", Value(l, s.Replacement), "key", key,
 		"term", Number(s.Term), "index", Number(s.Index), "n", strconv.Itoa(s.N),
 		"need", strconv.Itoa(s.Quorum), "of", strconv.Itoa(s.Voters), "gone", when(s.Value.Deleted, "1"),
 		"error", cmp.Or(s.Err, apierr.ErrDeadlineExceeded),
@@ -133,5 +133,5 @@ func memberGroup(l Lang, ids []raft.ID) string {
 	if len(ids) > 3 {
 		return Text("count.crowd").In(l, "n", Number(len(ids)))
 	}
-	return MembersAloud(l, ids) + l.Pad()
+	return MemberList(l, ids) + l.Pad()
 }

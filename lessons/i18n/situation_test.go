@@ -31,8 +31,8 @@ func columns(text string) (n int) {
 // example returns a situation in which every argument has a typical value.
 func example(kind explain.Kind) *explain.Situation {
 	return &explain.Situation{
-		Kind: kind, Who: 4, Other: 5, Client: 1, Term: 2, Index: 7, N: 2, Quorum: 3, Voters: 5,
-		Value: explain.Value{Key: "a", Value: "1"}, Instead: explain.Value{Key: "a", Value: "2"},
+		Kind: kind, Member: 4, Peer: 5, Client: 1, Term: 2, Index: 7, N: 2, Quorum: 3, Voters: 5,
+		Value: explain.Value{Key: "a", Value: "1"}, Replacement: explain.Value{Key: "a", Value: "2"},
 		Violation: invariant.Violation{Member: 4},
 	}
 }
@@ -41,15 +41,15 @@ func example(kind explain.Kind) *explain.Situation {
 func examples(kind explain.Kind) (all []*explain.Situation) {
 	for _, change := range []func(*explain.Situation){
 		func(*explain.Situation) {},
-		func(s *explain.Situation) { s.Value.If = true },
+		func(s *explain.Situation) { s.Value.Conditional = true },
 		func(s *explain.Situation) { s.NoFsync = true },
 		func(s *explain.Situation) { s.Partitioned = true },
 		func(s *explain.Situation) { s.Joint = true },
 		func(s *explain.Situation) { s.Uncertain = true },
-		func(s *explain.Situation) { s.All = 1<<1 | 1<<2 },
-		func(s *explain.Situation) { s.Who = raft.None },
-		func(s *explain.Situation) { s.Other = raft.None },
-		func(s *explain.Situation) { s.Joins = true },
+		func(s *explain.Situation) { s.Affected = 1<<1 | 1<<2 },
+		func(s *explain.Situation) { s.Member = raft.None },
+		func(s *explain.Situation) { s.Peer = raft.None },
+		func(s *explain.Situation) { s.NewMember = true },
 		func(s *explain.Situation) { s.Disconnected = true },
 		func(s *explain.Situation) { s.N = 1 },
 		func(s *explain.Situation) { s.Client = 0 },
@@ -68,13 +68,13 @@ func checkBanner(t *testing.T, s *explain.Situation) {
 	t.Helper()
 	en, zh := Situation(English, s), Situation(Chinese, s)
 	i18ntest.CheckSentence(t, en.Text, zh.Text)
-	i18ntest.CheckSentence(t, en.Because, zh.Because)
+	i18ntest.CheckSentence(t, en.Reason, zh.Reason)
 	for _, l := range Langs() {
 		n := Situation(l, s)
 		if n.Headline == "" || columns(n.Headline) > headlineColumns {
 			t.Errorf("%v: headline %q is empty or wider than %d columns", s.Kind, n.Headline, headlineColumns)
 		}
-		for _, line := range []string{n.Text, n.Because} {
+		for _, line := range []string{n.Text, n.Reason} {
 			if columns(line) > lineColumns {
 				t.Errorf("%v: %q is %d columns wide, want at most %d", s.Kind, line, columns(line), lineColumns)
 			}
@@ -116,11 +116,11 @@ func TestEveryVariantIsReachable(t *testing.T) {
 // TestEverySilenceNamesItsCause checks that each reason for missing heartbeats has its own text.
 func TestEverySilenceNamesItsCause(t *testing.T) {
 	seen := map[string]bool{}
-	for why := explain.Heard; why < explain.NumSilences; why++ {
+	for why := explain.NoHeartbeatFault; why < explain.NumHeartbeatFaults; why++ {
 		s := example(explain.SilentLeader)
-		s.Silence = why
+		s.HeartbeatFault = why
 		checkBanner(t, s)
-		e := explain.Evidence{Statement: explain.NotHeard, Who: 4, Silence: why}
+		e := explain.Evidence{Statement: explain.HeartbeatsMissing, Member: 4, HeartbeatFault: why}
 		for _, l := range Langs() {
 			for _, text := range []string{Situation(l, s).Text, Evidence(l, &e).Text} {
 				if seen[text] || text == "" {
@@ -129,7 +129,7 @@ func TestEverySilenceNamesItsCause(t *testing.T) {
 				seen[text] = true
 			}
 		}
-		i18ntest.CheckSentence(t, Names(nil).EvidenceAloud(English, &e), Names(nil).EvidenceAloud(Chinese, &e))
+		i18ntest.CheckSentence(t, Names(nil).EvidenceSentence(English, &e), Names(nil).EvidenceSentence(Chinese, &e))
 	}
 }
 

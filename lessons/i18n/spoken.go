@@ -20,23 +20,23 @@ var isolated = conditionText{
 // noReplicas replaces the text of explain.ReplicaCount if the count is zero.
 var noReplicas = conditionText{holds: Text("evidence.no-copy")}
 
-// EvidenceAloud returns a piece of evidence as a complete sentence, which needs no mark or member name beside it.
-func (n Names) EvidenceAloud(l Lang, p *explain.Evidence) string {
+// EvidenceSentence returns a piece of evidence as a complete sentence, which needs no mark or member name beside it.
+func (n Names) EvidenceSentence(l Lang, p *explain.Evidence) string {
 	text := spokenEvidence[p.Statement]
 	switch {
-	case p.Statement == explain.NotHeard && p.Silence != explain.Heard:
-		text.holds[l] = Text("silence." + p.Silence.String())[l]
-	case p.Statement == explain.Reached && p.Members.Len() == 1:
+	case p.Statement == explain.HeartbeatsMissing && p.HeartbeatFault != explain.NoHeartbeatFault:
+		text.holds[l] = Text("silence." + p.HeartbeatFault.String())[l]
+	case p.Statement == explain.Reachable && p.Members.Len() == 1:
 		text = isolated
 	case p.Statement == explain.ReplicaCount && p.N == 0:
 		text = noReplicas
 	}
 	return locale.Format(text.in(l, p.Mark != explain.Fails),
-		"who", Member(p.Who), "members", MembersAloud(l, p.Members.All()), "client", n.Client(l, p.Client),
+		"who", Member(p.Member), "members", MemberList(l, p.Members.All()), "client", n.Client(l, p.Client),
 		"value", Value(l, p.Value), "key", truncate(p.Value.Key, keyRunes),
 		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Quorum), "text", p.Text,
 	)
 }
 
-// Aloud removes the backquotes around commands, which a screen reader would pronounce.
-func Aloud(text string) string { return strings.ReplaceAll(text, "`", "") }
+// ForScreenReader removes the backquotes around commands, which a screen reader would pronounce.
+func ForScreenReader(text string) string { return strings.ReplaceAll(text, "`", "") }

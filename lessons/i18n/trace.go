@@ -17,10 +17,10 @@ func TraceEvent(l Lang, self raft.ID, f *raft.TraceEvent) string {
 		vote, refuses = Text("event-more.pre-vote"), Text("event-more.would-not-vote")
 	}
 	return locale.Format(traceTexts[traceKey(f)][l],
-		"peer", Member(f.Peer), "known", Member(raft.ID(f.Old)), "voted", votedFor(l, self, raft.ID(f.Old)),
+		"peer", Member(f.Peer), "known", Member(raft.ID(f.Aux)), "voted", votedFor(l, self, raft.ID(f.Aux)),
 		"term", strconv.FormatUint(uint64(f.Term), 10), "index", strconv.FormatUint(uint64(f.Index), 10),
-		"next", strconv.FormatUint(uint64(f.Index+1), 10), "old", strconv.FormatUint(f.Old, 10),
-		"n", strconv.Itoa(f.N), "of", strconv.Itoa(f.Of),
+		"next", strconv.FormatUint(uint64(f.Index+1), 10), "old", strconv.FormatUint(f.Aux, 10),
+		"n", strconv.Itoa(f.N), "of", strconv.Itoa(f.Total),
 		"entries", entriesOf(l, f), "message", messageNames[raft.MessageType(f.N).String()][l],
 		"vote", vote[l], "refuses", refuses[l],
 	)
@@ -44,17 +44,17 @@ func traceKey(f *raft.TraceEvent) string {
 // traceVariant distinguishes trace events of the same kind and rule.
 func traceVariant(f *raft.TraceEvent, rule string) string {
 	switch {
-	case f.Kind == raft.TraceStepDown && raft.Role(f.Old) == raft.Leader:
+	case f.Kind == raft.TraceStepDown && raft.Role(f.Aux) == raft.Leader:
 		return "leader"
-	case f.Kind == raft.TraceVoteCounted && f.Old != 0:
+	case f.Kind == raft.TraceVoteCounted && f.Aux != 0:
 		return "no"
-	case f.Kind == raft.TraceAppended && f.N == 0 && f.Old > 0 && rule != "rule-switched-off":
+	case f.Kind == raft.TraceAppended && f.N == 0 && f.Aux > 0 && rule != "rule-switched-off":
 		return "kept"
 	case f.Kind == raft.TraceAppended && f.N == 0:
 		return "same"
-	case f.Kind == raft.TraceConfig && f.Of > 0:
+	case f.Kind == raft.TraceConfig && f.Total > 0:
 		return "joint"
-	case f.Kind == raft.TraceConfig && f.Old > 0:
+	case f.Kind == raft.TraceConfig && f.Aux > 0:
 		return "learners"
 	case f.Kind == raft.TraceProgress && raft.ProgressState(f.N) == raft.StateProbe:
 		return "probe"
@@ -76,11 +76,11 @@ func entriesOf(l Lang, f *raft.TraceEvent) string {
 	case raft.TraceAppended:
 		return entryRange(l, f.Index-raft.Index(f.N)+1, f.Index)
 	case raft.TraceCompacted:
-		return entryRange(l, raft.Index(f.Old), f.Index)
+		return entryRange(l, raft.Index(f.Aux), f.Index)
 	case raft.TraceCommit:
-		return entryRange(l, raft.Index(f.Old)+1, f.Index)
+		return entryRange(l, raft.Index(f.Aux)+1, f.Index)
 	}
-	return entryRange(l, f.Index+1, raft.Index(f.Old))
+	return entryRange(l, f.Index+1, raft.Index(f.Aux))
 }
 
 // entryRange describes the entries from first to last, inclusive.

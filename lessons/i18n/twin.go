@@ -40,14 +40,14 @@ func Divergence(l Lang, c *explain.Comparison) string {
 }
 
 func divergence(l Lang, p *explain.Divergence) string {
-	if p.Kind == explain.Elected && p.Other != raft.None {
-		left, right := p.Who, p.Other
-		if p.Right {
+	if p.Kind == explain.Elected && p.Peer != raft.None {
+		left, right := p.Member, p.Peer
+		if p.InSecond {
 			left, right = right, left
 		}
 		return locale.Format(Text("divergence.both-lead")[l], "left", Member(left), "right", Member(right))
 	}
-	return formatForSide(l, divergences[p.Kind][l], p.Right, "who", Member(p.Who), "value", Value(l, p.Value))
+	return formatForSide(l, divergences[p.Kind][l], p.InSecond, "who", Member(p.Member), "value", Value(l, p.Value))
 }
 
 // LostOnSide states that one side lost a write that the other still has.
@@ -63,12 +63,12 @@ func RejectedOnSide(l Lang, command string, right bool) string {
 // sideNames is indexed by config.Change.What.
 var sideNames = Texts("change.*")
 
-// Sides names the left and the right run by their difference: a setting, a command that only the right one received, or
-// both.
-func Sides(l Lang, x config.Change, command string, left, right *config.Config) (names [2]string) {
+// RunLabels names the left and the right run by their difference: a setting, a command that only the right one
+// received, or both.
+func RunLabels(l Lang, x config.Change, command string, left, right *config.Config) (names [2]string) {
 	unchanged := Text("twin.as-it-was")[l]
 	if x.Kind != "" && command != "" {
-		names = Sides(l, x, "", left, right)
+		names = RunLabels(l, x, "", left, right)
 		names[1] += " + " + command
 		return names
 	}
@@ -110,7 +110,7 @@ func Comparison(l Lang, names [2]string, c *explain.Comparison) (lines []string)
 		}
 	}
 	if c.Lost.Kind != explain.Nothing {
-		lines = append(lines, LostOnSide(l, &c.Lost, c.InRight))
+		lines = append(lines, LostOnSide(l, &c.Lost, c.LostInSecond))
 	}
 	if text := Divergence(l, c); text != "" {
 		lines = append(lines, text)

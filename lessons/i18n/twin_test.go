@@ -17,7 +17,7 @@ func TestEveryDivergenceHasText(t *testing.T) {
 		}
 		for _, right := range []bool{false, true} {
 			for _, other := range []raft.ID{raft.None, 3} {
-				p := &explain.Divergence{Kind: kind, Who: 2, Value: value, Right: right, Other: other}
+				p := &explain.Divergence{Kind: kind, Member: 2, Value: value, InSecond: right, Peer: other}
 				c := &explain.Comparison{Divergence: *p}
 				i18ntest.CheckSentence(t, divergence(English, p), divergence(Chinese, p))
 				checkText(t, "divergence", String{Divergence(English, c), Divergence(Chinese, c)})
@@ -31,7 +31,7 @@ func TestEveryDivergenceHasText(t *testing.T) {
 
 func TestLostWriteIsNotReportedAsSameOutcome(t *testing.T) {
 	lost := explain.Situation{Kind: explain.LostWrite, Value: explain.Value{Key: "a", Value: "1"}}
-	c := &explain.Comparison{Lost: lost, InRight: true}
+	c := &explain.Comparison{Lost: lost, LostInSecond: true}
 	for _, l := range []Lang{English, Chinese} {
 		if text := Divergence(l, c); text != "" {
 			t.Errorf("%s, but also: %s", LostOnSide(l, &c.Lost, true), text)
@@ -57,10 +57,10 @@ func TestSides(t *testing.T) {
 		{config.Change{Kind: "seed", Value: "9"}, "crash n2", [2]string{"seed 7", "seed 9 + crash n2"}},
 		{config.Change{}, "", [2]string{"unchanged", "unchanged"}},
 	} {
-		if got := Sides(English, c.x, c.command, left, right); got != c.want {
+		if got := RunLabels(English, c.x, c.command, left, right); got != c.want {
 			t.Errorf("%+v is named %q, want %q", c.x, got, c.want)
 		}
-		for _, name := range Sides(Chinese, c.x, c.command, left, right) {
+		for _, name := range RunLabels(Chinese, c.x, c.command, left, right) {
 			checkText(t, name, String{name, name})
 		}
 	}

@@ -15,22 +15,22 @@ const (
 	TermsDecrease            // Member's entry Index has a lower Term than the previous entry
 	TermAhead                // Member's entry Index has a Term above Member's current term
 	CommitBeyondLog          // Member's commit index, Index, is past the end of its log
-	LogMismatch              // Member and Other share entry Index of Term, but differ before it
-	TwoLeaders               // Member and Other have entries of Term that no single leader could have created
-	CommitConflict           // Member and Other have committed different entries at Index
+	LogMismatch              // Member and Peer share entry Index of Term, but differ before it
+	TwoLeaders               // Member and Peer have entries of Term that no single leader could have created
+	CommitConflict           // Member and Peer have committed different entries at Index
 	CommitWithoutQuorum      // Member has committed Index, which is not on a quorum
 	ImpossibleVote           // Member cannot have cast its vote in Term
 	ImpossibleTerm           // Member must be in a different term, or some leader lacked a quorum
-	ImpossibleCommit         // Member cannot have committed Index; Other, if set, lacks it and has a newer entry
+	ImpossibleCommit         // Member cannot have committed Index; Peer, if set, lacks it and has a newer entry
 	ImpossibleLeader         // the leader of Term, which created Member's entry Index, lacked a quorum
 )
 
 // Inconsistency describes why a state is unreachable.
 type Inconsistency struct {
-	Kind          Kind
-	Member, Other raft.ID
-	Index         raft.Index
-	Term          raft.Term
+	Kind         Kind
+	Member, Peer raft.ID
+	Index        raft.Index
+	Term         raft.Term
 }
 
 // Check returns the first inconsistency that can be found without a search: within a log, between two logs or in the
@@ -45,7 +45,7 @@ func Check(members []Member) Inconsistency {
 	for i := range members {
 		for j := range members[:i] {
 			if f := checkPair(members[j].Log, members[i].Log); f.Kind != None {
-				f.Member, f.Other = raft.ID(j+1), raft.ID(i+1)
+				f.Member, f.Peer = raft.ID(j+1), raft.ID(i+1)
 				return f
 			}
 		}
@@ -109,7 +109,7 @@ func checkCommits(members []Member) Inconsistency {
 			o := &members[j]
 			same := raft.Index(shared(m.Log, o.Log))
 			if both := min(m.Commit, o.Commit); same < both {
-				return Inconsistency{Kind: CommitConflict, Member: raft.ID(i + 1), Other: raft.ID(j + 1), Index: same + 1}
+				return Inconsistency{Kind: CommitConflict, Member: raft.ID(i + 1), Peer: raft.ID(j + 1), Index: same + 1}
 			}
 			if same >= m.Commit {
 				stored++

@@ -66,12 +66,12 @@ func repaired(members []Member, f Inconsistency) []Member {
 		case CommitBeyondLog:
 			m.Commit = raft.Index(len(m.Log))
 		case LogMismatch:
-			other := &near[f.Other-1]
+			other := &near[f.Peer-1]
 			other.Log = slices.Concat(m.Log[:at], other.Log[at:])
 		case TwoLeaders:
-			near[f.Other-1].Log = withNewTerm(near, f.Other, f.Term)
+			near[f.Peer-1].Log = withNewTerm(near, f.Peer, f.Term)
 		case CommitConflict:
-			near[f.Other-1].Commit = f.Index - 1
+			near[f.Peer-1].Commit = f.Index - 1
 		case CommitWithoutQuorum:
 			near = changed(near, func(m *Member) { m.Commit = min(m.Commit, f.Index-1) })
 		}
@@ -138,7 +138,7 @@ func whyCommit(members []Member) (Inconsistency, []Member) {
 		for i, m := range members {
 			if n := len(m.Log); n > 0 && m.Log[n-1] > members[who].Log[most-1] &&
 				shared(m.Log, members[who].Log) < int(most) {
-				f.Other = raft.ID(i + 1)
+				f.Peer = raft.ID(i + 1)
 			}
 		}
 		return f, near

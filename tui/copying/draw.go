@@ -20,7 +20,7 @@ func (m *Model) Draw(f *frame.Frame) {
 	f.Clear(f.Bounds(), m.th.Text)
 	out := frame.Rect{X: max(0, (w-width)/2), Y: max(0, (h-height)/2), W: min(w, width), H: min(h, height)}
 	in := f.Box(out, m.th.Warn, m.th.Glyph.BorderDialog, i18n.Text("copies.title").In(m.lang), m.th.Warn).Inset(2, 1)
-	name, rule, try := i18n.CopyKind(m.lang, m.sim)
+	name, rule, try := i18n.ReplicationScheme(m.lang, m.sim)
 	f.TextIn(in.Row(0), frame.Left, m.th.Strong, name)
 	f.TextIn(in.Row(1), frame.Left, m.th.Text, rule)
 	f.TextIn(in.Row(2), frame.Left, m.th.Question, try)
@@ -32,7 +32,7 @@ func (m *Model) Draw(f *frame.Frame) {
 	if m.result.Code == copies.Lost || m.result.Code == copies.StaleRead {
 		said = m.th.Error
 	}
-	f.TextIn(below.Row(1), frame.Left, said, i18n.CopyNews(m.lang, m.result))
+	f.TextIn(below.Row(1), frame.Left, said, i18n.ReplicationEvent(m.lang, m.result))
 	m.drawKeys(f, below.Row(3), below.Row(4))
 }
 
@@ -41,10 +41,10 @@ func (m *Model) drawClient(f *frame.Frame, r frame.Rect) {
 	f.TextIn(r, frame.Left, m.th.Faint, i18n.Text("copies.asks").In(m.lang))
 	_, r = r.SplitLeft(10)
 	switch w := m.sim; {
-	case w.EverAcked > w.Done:
-		f.TextIn(r, frame.Left, m.th.Error, "seat="+i18n.Guest(w.EverAcked)+"  "+i18n.Text("copies.lost").In(m.lang))
-	case w.Newest > w.Done:
-		f.TextIn(r, frame.Left, m.th.Faint, "seat="+i18n.Guest(w.Newest)+" ...")
+	case w.MaxAcked > w.Done:
+		f.TextIn(r, frame.Left, m.th.Error, "seat="+i18n.Guest(w.MaxAcked)+"  "+i18n.Text("copies.lost").In(m.lang))
+	case w.Latest > w.Done:
+		f.TextIn(r, frame.Left, m.th.Faint, "seat="+i18n.Guest(w.Latest)+" ...")
 	case w.Done > 0:
 		f.TextIn(r, frame.Left, m.th.Ok, "seat="+i18n.Guest(w.Done)+" "+string(m.th.Glyph.Yes))
 	}
@@ -52,8 +52,8 @@ func (m *Model) drawClient(f *frame.Frame, r frame.Rect) {
 
 // drawReplicas draws each replica with its value and any write in flight to it.
 func (m *Model) drawReplicas(f *frame.Frame, r frame.Rect) {
-	each := min(r.W/len(m.sim.Copies), 16)
-	for i, c := range m.sim.Copies {
+	each := min(r.W/len(m.sim.Replicas), 16)
+	for i, c := range m.sim.Replicas {
 		n := i + 1
 		border, style, text := m.th.Glyph.Border, m.th.Border, m.th.Text
 		first := m.sim.Kind != copies.Quorum && n == m.sim.Primary
@@ -68,12 +68,12 @@ func (m *Model) drawReplicas(f *frame.Frame, r frame.Rect) {
 			name = i18n.Text("copies.name").In(m.lang, "n", name)
 		}
 		in := f.Box(frame.Rect{X: r.X + i*each, Y: r.Y, W: each - 1, H: r.H}, style, border, name, style)
-		f.TextIn(in.Row(0), frame.Center, text, i18n.Guest(c.Has))
+		f.TextIn(in.Row(0), frame.Center, text, i18n.Guest(c.Version))
 		switch {
 		case !c.Up:
 			f.TextIn(in.Row(2), frame.Center, m.th.Faint, i18n.Text("copies.down").In(m.lang))
 		case m.sim.InFlight(n):
-			coming := string(m.th.Glyph.ArrowLeft) + " " + i18n.Guest(m.sim.Newest)
+			coming := string(m.th.Glyph.ArrowLeft) + " " + i18n.Guest(m.sim.Latest)
 			f.TextIn(in.Row(1), frame.Center, m.th.Colors.Leader.Text, coming)
 		case first:
 			f.TextIn(in.Row(2), frame.Center, m.th.Faint, i18n.Text("copies.first").In(m.lang))
@@ -83,7 +83,7 @@ func (m *Model) drawReplicas(f *frame.Frame, r frame.Rect) {
 
 // drawKeys draws the key hints: actions in the first row, and settings that restart the model in the second.
 func (m *Model) drawKeys(f *frame.Frame, rows ...frame.Rect) {
-	for i, keys := range i18n.CopyKeys(m.lang, m.sim) {
+	for i, keys := range i18n.ReplicationKeyHints(m.lang, m.sim) {
 		f.PushClip(rows[i])
 		x := rows[i].X
 		for _, k := range keys {

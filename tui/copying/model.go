@@ -96,7 +96,7 @@ func (m *Model) Press(key string) {
 	case "L":
 		m.lang = m.lang.Next()
 	default:
-		if n := strings.Index("1234567", key) + 1; len(key) == 1 && n > 0 && n <= len(m.sim.Copies) {
+		if n := strings.Index("1234567", key) + 1; len(key) == 1 && n > 0 && n <= len(m.sim.Replicas) {
 			m.result = m.sim.Toggle(n)
 			break
 		}

@@ -166,7 +166,7 @@ func (g *Glossary) rows(s *Screen, width int) (rows []glossaryRow, names int) {
 		}
 		name := c.In(l).Word
 		means := c.In(l).Definition
-		if by := c.FoundBy(l, g.Query); by != "" { // show which alias matched
+		if by := c.MatchedName(l, g.Query); by != "" { // show which alias matched
 			means = "(" + by + ") " + means
 		}
 		for _, line := range frame.Wrap(means, width-names-4) {

@@ -62,8 +62,8 @@ func (v *Review) askKnown(r lessons.ReviewItem) {
 func (v *Review) graded(r lessons.ReviewItem, answer string) {
 	f := v.Grade(r, answer)
 	v.Close()
-	above := []string{r.Question.Text.In(v.lang()), "", v.verdict(f.Right, f.Given, f.Reason)}
-	if !f.Right {
+	above := []string{r.Question.Text.In(v.lang()), "", v.verdict(f.Correct, f.Given, f.Reason)}
+	if !f.Correct {
 		above = append(above, v.verdict(true, f.Expected, f.ExpectedReason))
 	}
 	next := func() { v.Close(); v.Ask() }

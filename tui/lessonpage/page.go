@@ -182,15 +182,15 @@ func (n *Page) score(v *lessons.PlayerView) string {
 func (n *Page) feedback(q *lessons.QuestionView) {
 	t, lang, f := n.Theme, n.Lang, q.Feedback
 	mark, kind := string(t.Glyph.Yes), screentext.Good
-	if !f.Right {
+	if !f.Correct {
 		mark, kind = string(t.Glyph.No), screentext.Bad
 	}
 	n.mark(rankEssential, kind, mark, n.sentence(f.Given.In(lang), f.Reason.In(lang)))
-	if !f.Right {
+	if !f.Correct {
 		expected := n.sentence(f.Expected.In(lang), f.ExpectedReason.In(lang))
 		n.mark(rankEssential, screentext.Good, string(t.Glyph.Yes), expected)
 	}
-	if !f.Proved {
+	if !f.Confirmed {
 		n.add(rankCount, screentext.Faint, n.text("lesson-page.another-way"))
 	}
 }

@@ -165,12 +165,12 @@ func has(id raft.ID, role raft.Role) func(v *state.View) bool {
 }
 
 func kind(k explain.Kind, who raft.ID) subject {
-	return func(*state.View) *explain.Situation { return &explain.Situation{Kind: k, Who: who} }
+	return func(*state.View) *explain.Situation { return &explain.Situation{Kind: k, Member: who} }
 }
 
 func election(k explain.Kind, who raft.ID) subject {
 	return func(v *state.View) *explain.Situation {
-		return &explain.Situation{Kind: k, Who: who, Term: v.Members[who-1].Raft.Term}
+		return &explain.Situation{Kind: k, Member: who, Term: v.Members[who-1].Raft.Term}
 	}
 }
 
@@ -178,6 +178,6 @@ func write(k explain.Kind, leader raft.ID, index raft.Index, value string) subje
 	return func(v *state.View) *explain.Situation {
 		e, _ := v.Members[leader-1].Raft.Entry(index)
 		put := explain.Value{Key: "a", Value: value}
-		return &explain.Situation{Kind: k, Who: leader, Value: put, Index: index, Term: e.Term}
+		return &explain.Situation{Kind: k, Member: leader, Value: put, Index: index, Term: e.Term}
 	}
 }

@@ -93,8 +93,8 @@ func (t *repl) advise() {
 		case !a.fits(&g, v):
 		case t.advised[i] < a.times:
 			t.advised[i]++
-			who := i18n.MembersAloud(t.lang(), down(v))
-			t.print(strings.TrimSpace(i18n.Aloud(i18n.Typed(a.key).In(t.lang(), "who", who))))
+			who := i18n.MemberList(t.lang(), down(v))
+			t.print(strings.TrimSpace(i18n.ForScreenReader(i18n.Typed(a.key).In(t.lang(), "who", who))))
 			return
 		case a.exclusive:
 			return

@@ -137,7 +137,7 @@ func (t *repl) open() {
 	v := t.s.View()
 	t.say("plain.cluster", "n", len(v.Members))
 	t.reportDeviation()
-	m := t.reader.Steady(t.instant())
+	m := t.reader.SteadyState(t.instant())
 	if l := v.Leader(); l != nil && m.Kind != explain.Leading {
 		t.say("plain.leads", "who", i18n.Member(l.ID))
 	}

@@ -183,7 +183,7 @@ func (t *repl) commandEvent(call *command.Call) *event.Event {
 // that nothing has changed.
 func (t *repl) reportQuiet(call *command.Call) {
 	sc, e, changes := t.instant(), t.s.Event(t.s.Pos()), t.commandEvent(call).Changes
-	m := t.reader.Steady(sc)
+	m := t.reader.SteadyState(sc)
 	switch {
 	case call.IsCue():
 		t.say("plain.ok", "text", call.Text)

@@ -148,7 +148,7 @@ func (t *repl) afterRequest() {
 // paragraph prints text after the prefix lead, without code markup.
 func (t *repl) paragraph(lead string, text i18n.String) {
 	if !text.Empty() {
-		t.print(lead + i18n.Aloud(text.In(t.opt.Lang)))
+		t.print(lead + i18n.ForScreenReader(text.In(t.opt.Lang)))
 	}
 }
 
@@ -175,9 +175,9 @@ func (t *repl) question(v *lessons.PlayerView) {
 }
 
 func (t *repl) feedback(f *lessons.Feedback) {
-	said := strings.TrimRight(i18n.Aloud(f.Given.In(t.opt.Lang)), ".。")
-	was := strings.TrimRight(i18n.Aloud(f.Expected.In(t.opt.Lang)), ".。")
-	if f.Right {
+	said := strings.TrimRight(i18n.ForScreenReader(f.Given.In(t.opt.Lang)), ".。")
+	was := strings.TrimRight(i18n.ForScreenReader(f.Expected.In(t.opt.Lang)), ".。")
+	if f.Correct {
 		t.remark(t.text("plain.right", "said", said), f.Reason)
 		return
 	}
@@ -187,7 +187,7 @@ func (t *repl) feedback(f *lessons.Feedback) {
 
 // remark prints a sentence followed by its explanation, if any.
 func (t *repl) remark(sentence string, text i18n.String) {
-	t.print(strings.TrimSpace(sentence + t.lang().Space() + i18n.Aloud(text.In(t.opt.Lang))))
+	t.print(strings.TrimSpace(sentence + t.lang().Space() + i18n.ForScreenReader(text.In(t.opt.Lang))))
 }
 
 // lessonLine handles the inputs that have a special meaning in a lesson, and reports whether line was one.
@@ -303,7 +303,7 @@ func (t *repl) hint(string) {
 }
 
 func (t *repl) show(string) {
-	err := t.lesson.ShowMe()
+	err := t.lesson.ShowSolution()
 	t.s = t.lesson.Session()
 	t.narratePlayback()
 	t.printError(err)

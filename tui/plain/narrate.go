@@ -90,14 +90,14 @@ func (t *repl) narrateEvent(e *event.Event) {
 	t.printResponses() // print them now, so that they precede later events
 	if e.Lock != nil && e.Lock.Election {
 		t.spoke, t.ends = true, true
-		t.sentence(i18n.Aloud(t.names().LockTransition(t.lang(), e.Lock)))
+		t.sentence(i18n.ForScreenReader(t.names().LockTransition(t.lang(), e.Lock)))
 	}
 	t.warn(sc)
 	if quiet, ok := t.reader.Connectivity().SilentLeader(); ok && quiet != t.silentLeader {
 		t.silentLeader = quiet
 		t.announce(t.situationText(&quiet), &quiet)
 	}
-	switch m := t.reader.Steady(sc); {
+	switch m := t.reader.SteadyState(sc); {
 	case m.Kind == explain.SilentLeader: // already reported above
 	case m.Kind.Announcement() == explain.AnnounceOnChange:
 		t.reportState(&m)
@@ -129,7 +129,7 @@ func (t *repl) reportState(m *explain.Situation) {
 
 // situationText returns the sentence that describes m.
 func (t *repl) situationText(m *explain.Situation) string {
-	return i18n.Aloud(t.names().Situation(t.lang(), m).Text)
+	return i18n.ForScreenReader(t.names().Situation(t.lang(), m).Text)
 }
 
 // names returns the lesson's names for its clients, or nil.
@@ -142,7 +142,7 @@ func (t *repl) names() i18n.Names {
 
 // announce prints text and makes m the topic of the next "why".
 func (t *repl) announce(text string, m *explain.Situation) {
-	t.sentence(i18n.Aloud(text))
+	t.sentence(i18n.ForScreenReader(text))
 	t.spoke, t.ends = true, t.ends || m.Kind != explain.Campaign
 	if !t.warned || m.Kind == explain.LostWrite || m.Kind == explain.InvariantViolated { // a violation takes precedence
 		t.topic = topic{situation: *m, at: t.s.Pos()}
@@ -151,10 +151,10 @@ func (t *repl) announce(text string, m *explain.Situation) {
 
 // sides prints the members on each side of a partition, and which side has a quorum.
 func (t *repl) sides() {
-	cut := explain.Why(t.instant(), &explain.Situation{Kind: explain.Partitioned})
+	cut := explain.Explain(t.instant(), &explain.Situation{Kind: explain.Partitioned})
 	for i := range cut.Evidence {
-		if p := &cut.Evidence[i]; p.Statement == explain.Reached {
-			t.sentence(t.names().EvidenceAloud(t.lang(), p))
+		if p := &cut.Evidence[i]; p.Statement == explain.Reachable {
+			t.sentence(t.names().EvidenceSentence(t.lang(), p))
 		}
 	}
 }
@@ -169,7 +169,8 @@ func (t *repl) warn(sc *explain.Instant) {
 	loud := *sc
 	loud.Violation = all[0]
 	m := t.reader.Read(&loud)
-	newly := m.Value != t.lost.Value || m.Who == raft.None && t.lost.Who != raft.None // now it is lost on all members
+	// Now it is lost on all members.
+	newly := m.Value != t.lost.Value || m.Member == raft.None && t.lost.Member != raft.None
 	if m.Kind == explain.LostWrite && newly {
 		t.lost = m
 		t.reportViolation(&m)

@@ -43,8 +43,8 @@ func (t *repl) leading(m *state.MemberView) {
 	}
 	if r.Conf.Joint() {
 		t.say("plain.voters-change",
-			"who", i18n.MembersAloud(t.lang(), r.Conf.Voters),
-			"other", i18n.MembersAloud(t.lang(), r.Conf.VotersOutgoing))
+			"who", i18n.MemberList(t.lang(), r.Conf.Voters),
+			"other", i18n.MemberList(t.lang(), r.Conf.VotersOutgoing))
 	}
 	if e, ok := r.PendingChange(); ok {
 		t.say("plain.change-pending", "index", e.Index)

@@ -151,7 +151,7 @@ func typed(l *lessons.Lesson) []string {
 
 func answerTo(q *lessons.Question) string {
 	for i, o := range q.Options {
-		if o.Right {
+		if o.Correct {
 			return string(rune('a' + i))
 		}
 	}

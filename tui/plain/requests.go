@@ -19,9 +19,9 @@ func RequestPath(l i18n.Lang, s *session.Session, title string) []string {
 		lines = append(lines, requesttext.SlowRequest(l, s.View(), slow))
 	}
 	if o.IsGet() {
-		return append(lines, requesttext.ReadLines(l, trace.Read(recorded(s), o))...)
+		return append(lines, requesttext.ReadLines(l, trace.ReadPathOf(recorded(s), o))...)
 	}
-	return append(lines, requesttext.WriteLines(l, trace.Follow(recorded(s), o), len(s.View().Members))...)
+	return append(lines, requesttext.WriteLines(l, trace.WritePathOf(recorded(s), o), len(s.View().Members))...)
 }
 
 // Requests describes all requests and faults in order of their start.
@@ -40,7 +40,7 @@ func (t *repl) reportRecent() bool {
 	chart := c.Chart(recorded(t.s), t.s.Pos())
 	for i := range chart.Bars {
 		if b := &chart.Bars[i]; b.Op == write || b.Op == read {
-			t.sentence(i18n.Aloud(requesttext.Verdict(t.lang(), b)))
+			t.sentence(i18n.ForScreenReader(requesttext.Verdict(t.lang(), b)))
 		}
 	}
 	if write == nil {

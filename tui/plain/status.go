@@ -39,12 +39,12 @@ func (t *repl) status() {
 	for _, g := range groups {
 		var who []raft.ID
 		for _, m := range v.Members {
-			if slices.Contains(g.kinds, explain.OfMember(v, m.ID).Kind) {
+			if slices.Contains(g.kinds, explain.MemberSituation(v, m.ID).Kind) {
 				who = append(who, m.ID)
 			}
 		}
 		if len(who) > 0 {
-			t.say("plain.group", "what", g.words[t.lang()], "who", i18n.MembersAloud(t.lang(), who))
+			t.say("plain.group", "what", g.words[t.lang()], "who", i18n.MemberList(t.lang(), who))
 		}
 	}
 	for _, c := range v.Clients {
@@ -63,7 +63,7 @@ func (t *repl) status() {
 			t.rule(r.Name)
 		}
 	}
-	if m, lost := t.reader.Lost(t.instant()); lost && len(t.violated) > 0 {
+	if m, lost := t.reader.LostWrite(t.instant()); lost && len(t.violated) > 0 {
 		t.print(t.situationText(&m))
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.violated)) {
@@ -87,7 +87,7 @@ func (t *repl) timers(v *state.View, all bool) {
 		}
 	}
 	if len(out) > 0 {
-		t.say("plain.timer-over", "who", i18n.MembersAloud(t.lang(), out))
+		t.say("plain.timer-over", "who", i18n.MemberList(t.lang(), out))
 	}
 	if len(left) > 0 {
 		t.say("plain.timers", "list", strings.Join(left, t.text("word.list-comma")))

@@ -14,7 +14,7 @@ import (
 func Compare(l i18n.Lang, t *twin.Twin) []string {
 	d, v := t.Difference(), t.Right().View()
 	c := t.Compare()
-	return i18n.Comparison(l, i18n.Sides(l, d.Change, d.CommandSummary(), t.Left().View().Config, v.Config), &c)
+	return i18n.Comparison(l, i18n.RunLabels(l, d.Change, d.CommandSummary(), t.Left().View().Config, v.Config), &c)
 }
 
 // execTwin executes the twin command.
@@ -81,6 +81,6 @@ func (t *repl) membersWithoutFsync() []*state.MemberView {
 // loss knows to try again.
 func (t *repl) reportSurvivingData(before []*state.MemberView) {
 	if lucky := explain.UnsyncedSurvivors(before, t.membersWithoutFsync()); len(lucky) > 0 {
-		t.sentence(i18n.Text("result-more.lucky-disk").In(t.lang(), "members", i18n.MembersAloud(t.lang(), lucky)))
+		t.sentence(i18n.Text("result-more.lucky-disk").In(t.lang(), "members", i18n.MemberList(t.lang(), lucky)))
 	}
 }

@@ -68,7 +68,7 @@ func describeView(name string, in *view.Input) []string {
 
 // printSpeakable prints line without the symbols that cannot be spoken, and reports whether anything was left.
 func (t *repl) printSpeakable(line string) bool {
-	line = stripSymbols(i18n.Aloud(line))
+	line = stripSymbols(i18n.ForScreenReader(line))
 	if line != "" {
 		t.print(line)
 	}

@@ -40,7 +40,7 @@ func (t *repl) why(which string) {
 			t.print(t.situationText(&t.topic.situation))
 		}
 		sc := t.instant()
-		if now := t.reader.Steady(sc); now.Kind == t.topic.situation.Kind { // the situation still holds
+		if now := t.reader.SteadyState(sc); now.Kind == t.topic.situation.Kind { // the situation still holds
 			t.reason(sc, &now)
 			return
 		}
@@ -51,7 +51,7 @@ func (t *repl) why(which string) {
 // whyMember explains a member's state. If that has no cause, the previous topic is restored.
 func (t *repl) whyMember(id raft.ID) {
 	sc, before := t.instant(), t.topic
-	subject := explain.OfMember(sc.View, id)
+	subject := explain.MemberSituation(sc.View, id)
 	t.sentence(t.situationText(&subject))
 	t.reason(sc, &subject)
 	if t.topic == (topic{}) {
@@ -63,13 +63,13 @@ func (t *repl) whyMember(id raft.ID) {
 func (t *repl) whyNoLeader(m *state.MemberView) {
 	ground := explain.ConnectivityOf(t.s.View())
 	for _, c := range ground.Electabilities() {
-		if c.Who == m.ID && !m.IsLeader() {
+		if c.Member == m.ID && !m.IsLeader() {
 			p := c.Evidence()
-			t.print(t.names().EvidenceAloud(t.lang(), &p))
+			t.print(t.names().EvidenceSentence(t.lang(), &p))
 			return
 		}
 	}
-	subject := explain.OfMember(t.s.View(), m.ID)
+	subject := explain.MemberSituation(t.s.View(), m.ID)
 	t.sentence(t.situationText(&subject))
 }
 
@@ -104,7 +104,7 @@ func (t *repl) explainPast(about topic) {
 	if away := t.stillStopped(about); away != nil {
 		sc := t.instant()
 		for _, id := range away {
-			m := explain.OfMember(sc.View, id)
+			m := explain.MemberSituation(sc.View, id)
 			m.Event = about.at
 			t.sentence(t.situationText(&m))
 			t.reason(sc, &m)
@@ -152,13 +152,13 @@ func (t *repl) stillStopped(about topic) (away []raft.ID) {
 
 // reason prints the explanation of m with its evidence, and makes the cause the next topic.
 func (t *repl) reason(sc *explain.Instant, m *explain.Situation) {
-	a := explain.Why(sc, m)
+	a := explain.Explain(sc, m)
 	words, _ := t.names().Explain(t.lang(), &a)
-	t.sentence(words.Because)
+	t.sentence(words.Reason)
 	for i := range a.Evidence {
-		t.sentence(t.names().EvidenceAloud(t.lang(), &a.Evidence[i]))
+		t.sentence(t.names().EvidenceSentence(t.lang(), &a.Evidence[i]))
 	}
-	t.topic = topic{at: a.Cause, blamed: a.Blamed}
+	t.topic = topic{at: a.Cause, blamed: a.CauseChange}
 }
 
 // whyNot explains what the latest pending write, an election or a lock is waiting for.
@@ -167,12 +167,12 @@ func (t *repl) whyNot() {
 	for _, o := range slices.Backward(sc.View.Ops) {
 		if v := explain.ValueOf(o); o.State == api.OpPending && o.Parent == 0 && !v.IsZero() {
 			t.reason(sc, &explain.Situation{
-				Kind: explain.Replicating, Who: o.Via, Client: o.Client(), Value: v, Index: o.Index, Term: o.Term,
+				Kind: explain.Replicating, Member: o.Via, Client: o.Client(), Value: v, Index: o.Index, Term: o.Term,
 			})
 			return
 		}
 	}
-	if m := t.reader.Steady(sc); !t.reader.Connectivity().CanCommit {
+	if m := t.reader.SteadyState(sc); !t.reader.Connectivity().CanCommit {
 		t.reason(sc, &m)
 		return
 	}
@@ -188,7 +188,7 @@ func (t *repl) whyNot() {
 	switch o := sc.View.FindWrite(""); {
 	case waits:
 	case o != nil && o.State == api.OpUnknown: // the client gave up, so report the actual outcome
-		w := trace.Follow(recorded(t.s), o)
+		w := trace.WritePathOf(recorded(t.s), o)
 		for _, line := range []string{requesttext.Bottleneck(t.lang(), w), requesttext.Outcome(t.lang(), w)} {
 			if line != "" {
 				t.sentence(line)

@@ -81,6 +81,6 @@ func busy(v *state.View) bool {
 	return slices.ContainsFunc(v.InFlight, func(f transport.InFlight) bool {
 		return !f.Held && f.Type != raft.MsgHeartbeat && f.Type != raft.MsgHeartbeatResp
 	}) || slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
-		return o.State == api.OpPending && v.At-o.Called < 4*v.Config.Timing.LinkMax
+		return o.State == api.OpPending && v.At-o.CallTime < 4*v.Config.Timing.LinkMax
 	})
 }

@@ -91,7 +91,7 @@ func (p *Pacer) Accelerate(v *state.View, rate float64, wall time.Duration) floa
 func timeToDeadline(v *state.View) (left clock.Time, pending bool) {
 	for _, o := range v.Ops {
 		if o.State == api.OpPending && (o.IsGet() || !explain.ValueOf(o).IsZero()) {
-			return max(v.Config.Timing.Tick, o.Called+v.Config.Timing.Request-v.At), true
+			return max(v.Config.Timing.Tick, o.CallTime+v.Config.Timing.Request-v.At), true
 		}
 	}
 	return 0, false

@@ -24,7 +24,7 @@ func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, padded bool) fram
 	words := b.withCue(in.Cue)
 	headline := strings.TrimSpace(words.Name + " " + words.Headline)
 	if in.ExternalText {
-		words.Text, words.Because = "", ""
+		words.Text, words.Reason = "", ""
 	}
 	if padded {
 		_, r = r.SplitTop(1)
@@ -33,7 +33,7 @@ func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, padded bool) fram
 	if in.Projector {
 		rest = b.drawLarge(f, r, in, &words)
 	} else {
-		rest = b.drawSmall(f, r, in, headline, words.Text, words.Because)
+		rest = b.drawSmall(f, r, in, headline, words.Text, words.Reason)
 	}
 	f.Region(RegionBanner, frame.Rect{X: r.X, Y: r.Y, W: r.W, H: rest.Y - r.Y})
 	if padded {
@@ -185,7 +185,7 @@ func (b *banner) colors(in *Input) (hue theme.Hue, band bool) {
 	if cue != nil && cue.Neutral {
 		return c.Neutral, false
 	}
-	return hueOf(c, b.subject.Kind), cue != nil && cue.Solid || b.subject.Kind.Decisive() && b.subject.Event != 0
+	return hueOf(c, b.subject.Kind), cue != nil && cue.Solid || b.subject.Kind.IsDecisive() && b.subject.Event != 0
 }
 
 func hueOf(c *theme.Colors, kind explain.Kind) theme.Hue {

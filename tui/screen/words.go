@@ -56,9 +56,10 @@ func (w *wording) format(names i18n.Names) i18n.Narration {
 	}
 	// Omit the reason if the text already has a second sentence, or if the reason may be wrong because a rule is disabled
 	// or the configuration is joint.
-	second := w.waiting.Kind != explain.Nothing || w.hints && words.Hint != "" || strings.Contains(words.Text, words.Because)
+	second := w.waiting.Kind != explain.Nothing || w.hints && words.Hint != "" ||
+		strings.Contains(words.Text, words.Reason)
 	if second || w.simple || situation.Uncertain || situation.Joint && situation.Kind != explain.JointConsensus {
-		words.Because = ""
+		words.Reason = ""
 	}
 	return words
 }
@@ -72,7 +73,7 @@ func (b *banner) withCue(cue *Cue) i18n.Narration {
 		return b.words
 	case cue.Narration.Name == "" && cue.Narration.Headline == "":
 		words := b.words
-		words.Text, words.Because = cue.Narration.Text, ""
+		words.Text, words.Reason = cue.Narration.Text, ""
 		return words
 	}
 	return cue.Narration
@@ -91,7 +92,7 @@ const maxQuoted = 24
 // own truncation, so that escape sequences cannot make the sentence too long.
 func sanitized(s explain.Situation) explain.Situation {
 	command := clean(s.Value.Key)
-	for _, v := range []*explain.Value{&s.Value, &s.Instead} {
+	for _, v := range []*explain.Value{&s.Value, &s.Replacement} {
 		v.Key, v.Value = clean(i18n.ElideMiddle(v.Key, maxQuoted)), clean(v.Value)
 	}
 	if s.Kind == explain.UserCommand { // Key holds a command line, so keep its beginning

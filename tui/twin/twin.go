@@ -150,11 +150,11 @@ func (t *Twin) Compare() (c explain.Comparison) {
 		if c.Situations[i] = t.readers[i].Read(&sc); c.Situations[i].Kind == explain.Nothing {
 			c.Situations[i] = bootstrapSituation(sc.View)
 		}
-		lost[i], gone[i] = t.readers[i].Lost(&sc)
+		lost[i], gone[i] = t.readers[i].LostWrite(&sc)
 	}
-	if c.InRight = gone[1]; gone[0] != gone[1] {
+	if c.LostInSecond = gone[1]; gone[0] != gone[1] {
 		have, other := lost[0], t.right
-		if c.InRight {
+		if c.LostInSecond {
 			have, other = lost[1], t.left
 		}
 		if acknowledged(other.View(), have.Value) {
@@ -208,7 +208,7 @@ func (t *Twin) Violation(right bool) session.Violation {
 		return broken[i]
 	}
 	v := s.View()
-	if _, gone := t.readers[side].Lost(&explain.Instant{View: v, Now: v.At}); gone {
+	if _, gone := t.readers[side].LostWrite(&explain.Instant{View: v, Now: v.At}); gone {
 		return broken[0]
 	}
 	return session.Violation{}

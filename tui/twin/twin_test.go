@@ -298,7 +298,7 @@ func TestRuns(t *testing.T) {
 					continue
 				}
 				compared, x := p.twin.Compare(), p.twin.Difference()
-				names := i18n.Sides(i18n.English, x.Change, x.CommandSummary(), p.s.View().Config, p.twin.Right().View().Config)
+				names := i18n.RunLabels(i18n.English, x.Change, x.CommandSummary(), p.s.View().Config, p.twin.Right().View().Config)
 				fmt.Fprintf(&b, "%v\n%s\n", p.s.Now(), strings.Join(i18n.Comparison(i18n.English, names, &compared), "\n"))
 				if c, err := p.twin.Rejected(); err != nil {
 					fmt.Fprintln(&b, i18n.RejectedOnSide(i18n.English, c.Text, true)+i18n.Error(i18n.English, err))

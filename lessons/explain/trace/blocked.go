@@ -85,8 +85,8 @@ func (f *finder) held(id raft.ID, from, to clock.Time, reasons ...Delay) (Delay,
 	return 0, false
 }
 
-// until reports whether a member was blocked right up to end. If not, it was waiting for a peer: a new leader sends a
-// follower nothing more until it has responded once.
+// until reports whether a member was blocked right up to end. If not, the delay is attributed to the network, because a
+// new leader sends a follower no more entries until the follower has responded.
 func (f *finder) until(id raft.ID, why Delay, end clock.Time) bool {
 	return slices.ContainsFunc(f.holds, func(h blocked) bool {
 		return h.who == id && h.why == why && h.from < end && h.to >= end-clock.Millisecond

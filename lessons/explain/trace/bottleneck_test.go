@@ -44,11 +44,12 @@ func TestBottleneckNamesTheFault(t *testing.T) {
 				}
 				names := strings.NewReplacer("{lead}", fmt.Sprint("n", lead), "{via}", fmt.Sprint("n", via))
 				do(s, names.Replace(c.lines), &out)
-				w := trace.Follow(run(s), s.View().FindWrite(""))
-				blamed := []string{fmt.Sprint("n", w.Bottleneck.Who), fmt.Sprint("n", w.Bottleneck.Other)}
-				if want := names.Replace(c.who); w.Bottleneck.Usual || w.Bottleneck.Why != c.why ||
+				w := trace.WritePathOf(run(s), s.View().FindWrite(""))
+				blamed := []string{fmt.Sprint("n", w.Bottleneck.Member), fmt.Sprint("n", w.Bottleneck.Peer)}
+				if want := names.Replace(c.who); w.Bottleneck.Normal || w.Bottleneck.Reason != c.why ||
 					blamed[0] != want && blamed[1] != want {
-					t.Errorf("seed %d: %s of %v is blamed, want %s of %s", seed+1, whys[w.Bottleneck.Why], blamed, whys[c.why], want)
+					t.Errorf("seed %d: %s of %v is blamed, want %s of %s", seed+1, whys[w.Bottleneck.Reason],
+						blamed, whys[c.why], want)
 					writeWay(&out, len(s.View().Members), w)
 					t.Log(out.String())
 				}

@@ -65,7 +65,7 @@ func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 	if !slices.Equal(c.ops, r.View.Ops) { // classifying takes quadratic time
 		c.ops, c.bars = slices.Clone(r.View.Ops), nil
 		for _, o := range c.ops {
-			if Charted(o) {
+			if InChart(o) {
 				b := Bar{Op: o}
 				b.Verdict, b.Newer = classify(r.View, o)
 				c.bars = append(c.bars, b)
@@ -76,10 +76,10 @@ func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 	if len(out.Bars) == 0 {
 		return out
 	}
-	first := out.Bars[0].Op.Called
+	first := out.Bars[0].Op.CallTime
 	past := c.faultsUpTo(pos)
 	for i := range past {
-		if past[i].At >= first-settles { // include faults just before the first request
+		if past[i].At >= first-settleTime { // include faults just before the first request
 			out.Faults = past[i:]
 			break
 		}
@@ -87,8 +87,8 @@ func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 	return out
 }
 
-// Charted reports whether o is a client's key-value request, and so appears in a Chart.
-func Charted(o *api.Op) bool {
+// InChart reports whether o is a client's key-value request, and so appears in a Chart.
+func InChart(o *api.Op) bool {
 	return o.KVOp() != (mvcc.Op{}) && o.Parent == 0 && !o.Login
 }
 
@@ -141,7 +141,7 @@ func classify(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	}
 	var beside *api.Op
 	for _, w := range v.Ops {
-		if w == o || !Charted(w) || !touches(w, o.Key()) || observed(o, w) {
+		if w == o || !InChart(w) || !touches(w, o.Key()) || observed(o, w) {
 			continue
 		}
 		switch {
@@ -166,7 +166,7 @@ func touches(o *api.Op, key []byte) bool {
 func concurrentWrite(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	for _, w := range v.Ops {
 		beside := w.CallEvent < o.ReturnEvent && o.CallEvent < w.ReturnEvent
-		if w != o && Charted(w) && beside && mayMutate(w) && version(w) > 0 && (sharesKey(w, o) || sharesKey(o, w)) {
+		if w != o && InChart(w) && beside && mayMutate(w) && version(w) > 0 && (sharesKey(w, o) || sharesKey(o, w)) {
 			return ConcurrentWrite, w
 		}
 	}

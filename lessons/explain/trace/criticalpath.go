@@ -13,39 +13,39 @@ import (
 // Delay is the reason why a response had to wait.
 type Delay uint8
 
-// The reasons for a delay. Who and Other are fields of Leg and Bottleneck.
+// The reasons for a delay. Member and Peer are fields of Leg and Bottleneck.
 const (
-	Work           Delay = iota // processing on Who, which is usually negligible
-	Client                      // network latency between the client and Who
-	Disk                        // disk I/O on Who
-	Link                        // network latency between Who and Other
+	Processing     Delay = iota // processing on Member, which is usually negligible
+	Client                      // network latency between the client and Member
+	Disk                        // disk I/O on Member
+	Link                        // network latency between Member and Peer
 	LossyLink                   // like Link, but messages were lost
-	NoQuorum                    // the leader Who reaches too few members
-	Leaderless                  // Who has no leader
-	Paused                      // Who is paused
-	Down                        // Who is down
-	LeadershipLost              // Who lost leadership for an unknown reason
+	NoQuorum                    // the leader Member reaches too few members
+	Leaderless                  // Member has no leader
+	Paused                      // Member is paused
+	Down                        // Member is down
+	LeadershipLost              // Member lost leadership for an unknown reason
 	NumDelays
 )
 
 // Leg is one segment of a write's critical path. Each leg starts where the previous one ends.
 type Leg struct {
-	Stage      Stage
-	Member     raft.ID // member on which Stage runs
-	Why        Delay
-	Who, Other raft.ID // members that Why refers to
-	From, To   clock.Time
-	Open       bool // whether it was unfinished when the client stopped waiting
+	Stage        Stage
+	StageMember  raft.ID // member on which Stage runs
+	Reason       Delay
+	Member, Peer raft.ID // members that Reason refers to
+	From, To     clock.Time
+	Unfinished   bool // whether it was unfinished when the client stopped waiting
 }
 
-// Took returns the duration of the leg.
-func (l *Leg) Took() clock.Time { return l.To - l.From }
+// Duration returns the duration of the leg.
+func (l *Leg) Duration() clock.Time { return l.To - l.From }
 
 // path computes the critical path from the call to the response.
 func (f *finder) path() {
 	at := f.w.Begin
 	for _, l := range f.plan() {
-		s := f.span(l.Member, l.Stage)
+		s := f.span(l.StageMember, l.Stage)
 		if l.To > 0 { // it lasts until the next leader's election
 			s = &Span{To: l.To, Event: math.MaxUint64}
 		}
@@ -55,12 +55,12 @@ func (f *finder) path() {
 		if !s.Done() && f.w.State == api.OpDone {
 			continue // the response did not need it, as when a rule is disabled
 		}
-		l.From, l.To, l.Open = at, s.To, !s.Done() || s.To > f.w.End
-		if l.Open {
+		l.From, l.To, l.Unfinished = at, s.To, !s.Done() || s.To > f.w.End
+		if l.Unfinished {
 			l.To = max(at, f.w.End)
 		}
 		f.walk(l, s)
-		if at = l.To; l.Open {
+		if at = l.To; l.Unfinished {
 			return
 		}
 	}
@@ -70,22 +70,26 @@ func (f *finder) path() {
 // replica completes the quorum.
 func (f *finder) plan() []Leg {
 	w := f.w
-	plan := []Leg{{Stage: Request, Member: w.Via, Why: Client}, {Stage: Admission, Member: w.Via, Why: Leaderless}}
-	answer := Leg{Stage: Response, Member: w.Via, Why: Client}
+	plan := []Leg{
+		{Stage: Request, StageMember: w.Via, Reason: Client}, {Stage: Admission, StageMember: w.Via, Reason: Leaderless},
+	}
+	answer := Leg{Stage: Response, StageMember: w.Via, Reason: Client}
 	if w.Leader == raft.None && w.State == api.OpFailed {
 		return append(plan, answer)
 	}
 	if w.Leader != w.Via && f.target != raft.None {
-		plan = append(plan, Leg{Stage: Forward, Member: w.Via, Why: Link, Other: f.target})
+		plan = append(plan, Leg{Stage: Forward, StageMember: w.Via, Reason: Link, Peer: f.target})
 	}
 	if w.Leader == raft.None {
 		return plan
 	}
 	if w.Successor != raft.None {
-		return append(plan, Leg{Stage: Commit, Member: w.Leader, Why: LeadershipLost, Other: w.Successor})
+		return append(plan, Leg{Stage: Commit, StageMember: w.Leader, Reason: LeadershipLost, Peer: w.Successor})
 	}
 	if f.decided != raft.None && f.decided != w.Leader {
-		plan = append(plan, Leg{Stage: Commit, Member: w.Leader, Why: LeadershipLost, Other: f.successor, To: f.electedAt})
+		plan = append(plan, Leg{
+			Stage: Commit, StageMember: w.Leader, Reason: LeadershipLost, Peer: f.successor, To: f.electedAt,
+		})
 	}
 	// f.by is None if the leader's own replica completed the quorum.
 	last, committer := cmp.Or(f.by, f.decided), f.decided
@@ -93,41 +97,42 @@ func (f *finder) plan() []Leg {
 		last, committer = f.nearest(), w.Leader
 	}
 	if last != w.Leader {
-		plan = append(plan, Leg{Stage: Append, Member: last, Why: Link, Other: committer})
+		plan = append(plan, Leg{Stage: Append, StageMember: last, Reason: Link, Peer: committer})
 	}
-	plan = append(plan, Leg{Stage: Write, Member: last, Why: Disk}, Leg{Stage: Sync, Member: last, Why: Disk})
+	plan = append(plan, Leg{Stage: Write, StageMember: last, Reason: Disk},
+		Leg{Stage: Sync, StageMember: last, Reason: Disk})
 	if last != committer {
-		plan = append(plan, Leg{Stage: Ack, Member: last, Why: Link, Other: committer})
+		plan = append(plan, Leg{Stage: Ack, StageMember: last, Reason: Link, Peer: committer})
 	}
-	plan = append(plan, Leg{Stage: Commit, Member: committer, Why: Leaderless})
+	plan = append(plan, Leg{Stage: Commit, StageMember: committer, Reason: Leaderless})
 	if committer != w.Via {
-		plan = append(plan, Leg{Stage: Commit, Member: w.Via, Why: Link, Other: committer})
+		plan = append(plan, Leg{Stage: Commit, StageMember: w.Via, Reason: Link, Peer: committer})
 	}
-	return append(plan, Leg{Stage: Apply, Member: w.Via, Why: Work}, answer)
+	return append(plan, Leg{Stage: Apply, StageMember: w.Via, Reason: Processing}, answer)
 }
 
 // walk appends a leg and determines its cause. A network leg is split if its message waited at the sender.
 func (f *finder) walk(l Leg, s *Span) {
-	l.Who = l.Member
-	if l.Why == LeadershipLost {
+	l.Member = l.StageMember
+	if l.Reason == LeadershipLost {
 		if why, ok := f.leadershipLossCause(); ok {
-			l.Why, l.Other = why, raft.None
+			l.Reason, l.Peer = why, raft.None
 		}
 		f.w.Path = append(f.w.Path, l)
 		return
 	}
-	if l.Why != Link {
+	if l.Reason != Link {
 		reasons := []Delay{Down, Paused, Disk}
-		if l.Why == Client {
+		if l.Reason == Client {
 			reasons = reasons[:2]
 		}
-		if why, ok := f.held(l.Who, l.From, l.To, reasons...); ok {
-			l.Why = why
+		if why, ok := f.held(l.Member, l.From, l.To, reasons...); ok {
+			l.Reason = why
 		}
 		f.w.Path = append(f.w.Path, l)
 		return
 	}
-	from, to := l.Member, l.Other
+	from, to := l.StageMember, l.Peer
 	if l.Stage == Append || l.Stage == Commit {
 		from, to = to, from
 	}
@@ -135,18 +140,18 @@ func (f *finder) walk(l Leg, s *Span) {
 		first := l
 		first.To, l.From = s.sent, s.sent
 		if why, ok := f.held(from, first.From, first.To, Down, Paused, Disk); ok && f.until(from, why, first.To) {
-			first.Why, first.Who, first.Other = why, from, raft.None
+			first.Reason, first.Member, first.Peer = why, from, raft.None
 		} else if s.lost {
-			first.Why = LossyLink
+			first.Reason = LossyLink
 		}
 		f.w.Path = append(f.w.Path, first)
 	}
 	if why, ok := f.held(to, l.From, l.To, Down, Paused); ok { // a busy disk does not block receiving
-		l.Why, l.Who, l.Other = why, to, raft.None
+		l.Reason, l.Member, l.Peer = why, to, raft.None
 	} else if s.lost && s.sent == 0 {
-		l.Why = LossyLink
+		l.Reason = LossyLink
 		if l.Stage == Append && !f.w.Committed { // the most advanced of the missing members
-			l.Why, l.Who, l.Other = NoQuorum, from, raft.None
+			l.Reason, l.Member, l.Peer = NoQuorum, from, raft.None
 		}
 	}
 	f.w.Path = append(f.w.Path, l)

@@ -35,11 +35,11 @@ func TestPathsAreContiguous(t *testing.T) {
 			_, _ = s.Exec(rapid.SampledFrom(troubles).Draw(t, "line")) // some are invalid in the current state
 		}
 		for _, o := range s.View().Writes() {
-			w := trace.Follow(run(s), o)
+			w := trace.WritePathOf(run(s), o)
 			at := w.Begin
 			for i := range w.Path {
 				l := &w.Path[i]
-				if l.From != at || l.To < l.From || l.Open && i < len(w.Path)-1 {
+				if l.From != at || l.To < l.From || l.Unfinished && i < len(w.Path)-1 {
 					t.Fatalf("%s: leg %d goes from %v to %v, the one before it ended at %v", w.Title, i, l.From, l.To, at)
 				}
 				at = l.To

@@ -145,7 +145,7 @@ func (f *finder) appends(e *event.Event) bool {
 // raftTrace records the stages that a Raft trace event completes.
 func (f *finder) raftTrace(e *event.Event, x *raft.TraceEvent) {
 	w, id := f.w, e.Member
-	covers := w.Index > 0 && raft.Index(x.Old) < w.Index && x.Index >= w.Index
+	covers := w.Index > 0 && raft.Index(x.Aux) < w.Index && x.Index >= w.Index
 	switch x.Kind {
 	case raft.TraceForwarded:
 		if e.Op == w.ID {
@@ -170,7 +170,7 @@ func (f *finder) raftTrace(e *event.Event, x *raft.TraceEvent) {
 	case raft.TraceCommit:
 		if covers && f.has(id) {
 			f.committed(e, x)
-		} else if covers && x.Of > 0 {
+		} else if covers && x.Total > 0 {
 			w.Replaced = !w.Committed
 		}
 	case raft.TraceTruncated:
@@ -204,7 +204,7 @@ func (f *finder) proposed(e *event.Event) {
 // committed records that a member learned of the entry's commit.
 func (f *finder) committed(e *event.Event, x *raft.TraceEvent) {
 	from := e.At
-	if x.Of > 0 && f.decided == raft.None {
+	if x.Total > 0 && f.decided == raft.None {
 		f.decided, f.w.Committed, f.w.CommittedAt = e.Member, true, e.At
 	} else if f.decided != raft.None {
 		from = f.span(f.decided, Commit).To

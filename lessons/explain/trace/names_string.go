@@ -8,7 +8,7 @@ func _() {
 	// An "invalid array index" compiler error signifies that the constant values have changed.
 	// Re-run the stringer command to generate them again.
 	var x [1]struct{}
-	_ = x[Work-0]
+	_ = x[Processing-0]
 	_ = x[Client-1]
 	_ = x[Disk-2]
 	_ = x[Link-3]
@@ -21,9 +21,9 @@ func _() {
 	_ = x[NumDelays-10]
 }
 
-const _Delay_name = "WorkClientDiskLinkLossyLinkNoQuorumLeaderlessPausedDownLeadershipLostNumDelays"
+const _Delay_name = "ProcessingClientDiskLinkLossyLinkNoQuorumLeaderlessPausedDownLeadershipLostNumDelays"
 
-var _Delay_index = [...]uint8{0, 4, 10, 14, 18, 27, 35, 45, 51, 55, 69, 78}
+var _Delay_index = [...]uint8{0, 10, 16, 20, 24, 33, 41, 51, 57, 61, 75, 84}
 
 func (i Delay) String() string {
 	if i < 0 || i > 10 {
@@ -67,20 +67,20 @@ func _() {
 	// An "invalid array index" compiler error signifies that the constant values have changed.
 	// Re-run the stringer command to generate them again.
 	var x [1]struct{}
-	_ = x[RequestArrives-0]
+	_ = x[ReceiveRequest-0]
 	_ = x[ServeLocally-1]
 	_ = x[ForwardReadIndex-2]
 	_ = x[ConfirmLeadership-3]
-	_ = x[TrustLease-4]
+	_ = x[UseLease-4]
 	_ = x[ReceiveReadIndex-5]
 	_ = x[WaitForApply-6]
 	_ = x[Respond-7]
 	_ = x[NumSteps-8]
 }
 
-const _Step_name = "RequestArrivesServeLocallyForwardReadIndexConfirmLeadershipTrustLeaseReceiveReadIndexWaitForApplyRespondNumSteps"
+const _Step_name = "ReceiveRequestServeLocallyForwardReadIndexConfirmLeadershipUseLeaseReceiveReadIndexWaitForApplyRespondNumSteps"
 
-var _Step_index = [...]uint8{0, 14, 26, 42, 59, 69, 85, 97, 104, 112}
+var _Step_index = [...]uint8{0, 14, 26, 42, 59, 67, 83, 95, 102, 110}
 
 func (i Step) String() string {
 	if i < 0 || i > 8 {

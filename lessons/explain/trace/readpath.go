@@ -12,31 +12,31 @@ import (
 // Step is one phase of a read.
 type Step uint8
 
-// The steps, in order. Who, Other and Index are fields of Hop.
+// The steps, in order. Member, Peer and Index are fields of Hop.
 const (
-	RequestArrives    Step = iota // the request reaches Who
-	ServeLocally                  // Who serves a serializable read locally
-	ForwardReadIndex              // Who sends MsgReadIndex to the leader Other
-	ConfirmLeadership             // a quorum confirms that Who is still leader
-	TrustLease                    // Who relies on its lease instead of confirming its leadership
-	ReceiveReadIndex              // Who receives the read index Index from Other
-	WaitForApply                  // Who applies entries up to the read index
+	ReceiveRequest    Step = iota // the request reaches Member
+	ServeLocally                  // Member serves a serializable read locally
+	ForwardReadIndex              // Member sends MsgReadIndex to the leader Peer
+	ConfirmLeadership             // a quorum confirms that Member is still leader
+	UseLease                      // Member relies on its lease instead of confirming its leadership
+	ReceiveReadIndex              // Member receives the read index Index from Peer
+	WaitForApply                  // Member applies entries up to the read index
 	Respond                       // the client receives the response
 	NumSteps
 )
 
 // Hop is one timed step of a ReadPath.
 type Hop struct {
-	Step       Step
-	Who, Other raft.ID
-	From, To   clock.Time
-	Event      uint64 // ID of the event that completed it, or 0 if it is unfinished
-	Rule       string // ID of the rule that was applied
-	Index      raft.Index
+	Step         Step
+	Member, Peer raft.ID
+	From, To     clock.Time
+	Event        uint64 // ID of the event that completed it, or 0 if it is unfinished
+	Rule         string // ID of the rule that was applied
+	Index        raft.Index
 }
 
-// Took returns the duration of the step.
-func (h *Hop) Took() clock.Time { return h.To - h.From }
+// Duration returns the duration of the step.
+func (h *Hop) Duration() clock.Time { return h.To - h.From }
 
 // ReadPath is the trace of one read.
 type ReadPath struct {
@@ -49,9 +49,9 @@ type ReadPath struct {
 	lead  raft.ID  // leader that runs the round
 }
 
-// Read traces a read from its call to its response, or as far as it has progressed.
-func Read(r *Run, o *api.Op) *ReadPath {
-	x := &ReadPath{Op: o, Begin: o.Called, End: o.Called}
+// ReadPathOf traces a read from its call to its response, or as far as it has progressed.
+func ReadPathOf(r *Run, o *api.Op) *ReadPath {
+	x := &ReadPath{Op: o, Begin: o.CallTime, End: o.CallTime}
 	for id := o.CallEvent; id <= r.End; id++ {
 		e := r.Event(id)
 		if e == nil {
@@ -76,14 +76,14 @@ func (x *ReadPath) waits() {
 		return
 	}
 	last := x.Hops[len(x.Hops)-1]
-	open := Hop{Step: ForwardReadIndex, Who: x.Op.Via, From: last.To, To: x.End}
+	open := Hop{Step: ForwardReadIndex, Member: x.Op.Via, From: last.To, To: x.End}
 	switch {
-	case last.Step >= ConfirmLeadership && last.Who == x.Op.Via:
+	case last.Step >= ConfirmLeadership && last.Member == x.Op.Via:
 		open.Step, open.Index = WaitForApply, last.Index
 	case last.Step >= ConfirmLeadership:
 		open.Step = ReceiveReadIndex
 	case x.lead != raft.None:
-		open.Step, open.Who = ConfirmLeadership, x.lead
+		open.Step, open.Member = ConfirmLeadership, x.lead
 	}
 	x.Hops = append(x.Hops, open)
 }
@@ -92,7 +92,7 @@ func (x *ReadPath) waits() {
 func (x *ReadPath) read(e *event.Event) {
 	o := x.Op
 	if e.Kind == event.ClientRequest && e.Op == o.ID {
-		x.hop(e, Hop{Step: RequestArrives, Who: e.Member})
+		x.hop(e, Hop{Step: ReceiveRequest, Member: e.Member})
 	}
 	if e.Member == raft.None || len(x.Hops) == 0 {
 		return
@@ -104,7 +104,7 @@ func (x *ReadPath) read(e *event.Event) {
 	}
 	about := e.Msg != nil && slices.Contains(x.asked, e.Msg.Context)
 	if about && e.Kind == event.Handle && e.Msg.Type == raft.MsgReadIndex {
-		x.hop(e, Hop{Step: ForwardReadIndex, Who: o.Via, Other: e.Member})
+		x.hop(e, Hop{Step: ForwardReadIndex, Member: o.Via, Peer: e.Member})
 	}
 	for i := range e.Trace {
 		if f := &e.Trace[i]; f.Kind == raft.TraceReadIndex && (f.Peer == o.Via || about) {
@@ -119,20 +119,20 @@ func (x *ReadPath) index(e *event.Event, f *raft.TraceEvent) {
 	mine := x.lead == e.Member && f.N == x.round
 	switch f.Rule.ID {
 	case "read-waits", "read-round":
-		if last == RequestArrives || last == ForwardReadIndex {
+		if last == ReceiveRequest || last == ForwardReadIndex {
 			x.lead, x.round = e.Member, f.N
 		}
 	case "read-confirmed":
-		if mine && (last == RequestArrives || last == ForwardReadIndex) {
-			x.hop(e, Hop{Step: ConfirmLeadership, Who: e.Member, Rule: "read-index", Index: f.Index})
+		if mine && (last == ReceiveRequest || last == ForwardReadIndex) {
+			x.hop(e, Hop{Step: ConfirmLeadership, Member: e.Member, Rule: "read-index", Index: f.Index})
 		}
 	case "read-answered":
-		if last == ConfirmLeadership || last == TrustLease {
-			x.hop(e, Hop{Step: ReceiveReadIndex, Who: e.Member, Other: f.Peer, Index: f.Index})
+		if last == ConfirmLeadership || last == UseLease {
+			x.hop(e, Hop{Step: ReceiveReadIndex, Member: e.Member, Peer: f.Peer, Index: f.Index})
 		}
 	default: // lease-based read, single voter, or rule disabled
-		if last == RequestArrives || last == ForwardReadIndex {
-			x.hop(e, Hop{Step: TrustLease, Who: e.Member, Rule: f.Rule.ID, Index: f.Index})
+		if last == ReceiveRequest || last == ForwardReadIndex {
+			x.hop(e, Hop{Step: UseLease, Member: e.Member, Rule: f.Rule.ID, Index: f.Index})
 		}
 	}
 }
@@ -144,11 +144,11 @@ func (x *ReadPath) ends(r *Run, e *event.Event) {
 	}
 	last := x.Hops[len(x.Hops)-1]
 	if by := r.Event(e.Causes[0]); by != nil && by.Kind == event.Apply && by.At > last.To {
-		x.hop(by, Hop{Step: WaitForApply, Who: by.Member, Rule: "read-after-apply", Index: by.Applied().Index})
-	} else if last.Step == RequestArrives {
-		x.hop(r.Event(last.Event), Hop{Step: ServeLocally, Who: last.Who})
+		x.hop(by, Hop{Step: WaitForApply, Member: by.Member, Rule: "read-after-apply", Index: by.Applied().Index})
+	} else if last.Step == ReceiveRequest {
+		x.hop(r.Event(last.Event), Hop{Step: ServeLocally, Member: last.Member})
 	}
-	x.hop(e, Hop{Step: Respond, Who: x.Op.Via})
+	x.hop(e, Hop{Step: Respond, Member: x.Op.Via})
 }
 
 // hop appends a step that starts where the previous one ended.

@@ -54,10 +54,10 @@ func TestRuns(t *testing.T) {
 				d.MaybeScanArgs(t, "tag", &tag)
 				if o := choose(s.View(), tag); o.IsGet() {
 					for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
-						fmt.Fprintln(&out, strings.Join(requesttext.ReadLines(l, trace.Read(run(s), o)), "\n"))
+						fmt.Fprintln(&out, strings.Join(requesttext.ReadLines(l, trace.ReadPathOf(run(s), o)), "\n"))
 					}
 				} else {
-					writeWay(&out, len(s.View().Members), trace.Follow(run(s), o))
+					writeWay(&out, len(s.View().Members), trace.WritePathOf(run(s), o))
 				}
 			case "chart":
 				var c trace.ChartBuilder
@@ -125,7 +125,8 @@ func writeWay(out *strings.Builder, members int, w *trace.WritePath) {
 	}
 	slow := &w.Bottleneck
 	fmt.Fprintf(out, "slow: %s n%d n%d took %v, seen at n%d %s, usual %v, open %v\n",
-		whys[slow.Why], slow.Who, slow.Other, slow.Took, slow.Member, stages[slow.Stage], slow.Usual, slow.Open)
+		whys[slow.Reason], slow.Member, slow.Peer, slow.Duration, slow.StageMember, stages[slow.Stage],
+		slow.Normal, slow.Unfinished)
 	at := w.Begin
 	for i := range w.Path {
 		l := &w.Path[i]
@@ -134,14 +135,14 @@ func writeWay(out *strings.Builder, members int, w *trace.WritePath) {
 		}
 		at = l.To
 		fmt.Fprintf(out, "  %7v +%-8v n%d %-8s %s n%d n%d\n",
-			l.From-w.Begin, l.Took(), l.Member, stages[l.Stage], whys[l.Why], l.Who, l.Other)
+			l.From-w.Begin, l.Duration(), l.StageMember, stages[l.Stage], whys[l.Reason], l.Member, l.Peer)
 	}
 	for i := range members {
 		id := raft.ID(i + 1)
 		fmt.Fprintf(out, "n%d", id)
 		for stage := range trace.NumStages {
 			if x := w.Span(id, stage); x.Done() {
-				fmt.Fprintf(out, " | %s %v+%v %s", stages[stage], x.To-w.Begin, x.Took(), x.Rule)
+				fmt.Fprintf(out, " | %s %v+%v %s", stages[stage], x.To-w.Begin, x.Duration(), x.Rule)
 			}
 		}
 		fmt.Fprintln(out)
@@ -152,10 +153,10 @@ func writeChart(out *strings.Builder, c trace.Chart) {
 	for i := range c.Bars {
 		b := &c.Bars[i]
 		o := b.Op
-		fmt.Fprintf(out, "%v to %v c%d %v %s %s: state %d %s %s", o.Called, o.Returned, o.Client(), o.Kind(), o.Key(),
+		fmt.Fprintf(out, "%v to %v c%d %v %s %s: state %d %s %s", o.CallTime, o.ReturnTime, o.Client(), o.Kind(), o.Key(),
 			written(o), o.State, apitext.Summary(o), verdicts[b.Verdict])
 		if b.Newer != nil {
-			fmt.Fprintf(out, " %v %s of %v", b.Newer.Kind(), written(b.Newer), b.Newer.Called)
+			fmt.Fprintf(out, " %v %s of %v", b.Newer.Kind(), written(b.Newer), b.Newer.CallTime)
 		}
 		fmt.Fprintln(out)
 		fmt.Fprintln(out, "   ", requesttext.Verdict(i18n.English, b), requesttext.Verdict(i18n.Chinese, b))

@@ -52,8 +52,8 @@ type Span struct {
 // Done reports whether the stage is complete.
 func (s *Span) Done() bool { return s.Event != 0 }
 
-// Took returns the duration of the stage.
-func (s *Span) Took() clock.Time { return max(0, s.To-s.From) }
+// Duration returns the duration of the stage.
+func (s *Span) Duration() clock.Time { return max(0, s.To-s.From) }
 
 // WritePath is the trace of one write.
 type WritePath struct {
@@ -90,17 +90,17 @@ func (w *WritePath) Total() clock.Time { return max(0, w.End-w.Begin) }
 // OnPath reports whether stage s on the given member is on the critical path.
 func (w *WritePath) OnPath(id raft.ID, s Stage) bool {
 	for i := range w.Path {
-		if w.Path[i].Member == id && w.Path[i].Stage == s {
+		if w.Path[i].StageMember == id && w.Path[i].Stage == s {
 			return true
 		}
 	}
 	return false
 }
 
-// Follow traces a write. The operation may come from an earlier view than r.View.
-func Follow(r *Run, o *api.Op) *WritePath {
+// WritePathOf traces a write. The operation may come from an earlier view than r.View.
+func WritePathOf(r *Run, o *api.Op) *WritePath {
 	w := &WritePath{
-		ID: o.ID, Title: o.Label(), Client: o.Client(), Value: explain.ValueOf(o), Via: o.Via, Begin: o.Called,
+		ID: o.ID, Title: o.Label(), Client: o.Client(), Value: explain.ValueOf(o), Via: o.Via, Begin: o.CallTime,
 		End:   r.View.At,
 		Index: o.Index, Term: o.Term,
 	}
@@ -110,7 +110,7 @@ func Follow(r *Run, o *api.Op) *WritePath {
 	f := finder{r: r, w: w, key: o.Key()}
 	for id := o.CallEvent; id <= r.End; id++ {
 		e := r.Event(id)
-		if e == nil || w.State != api.OpPending && e.At > w.End+settles {
+		if e == nil || w.State != api.OpPending && e.At > w.End+settleTime {
 			break
 		}
 		f.read(e)
@@ -121,7 +121,7 @@ func Follow(r *Run, o *api.Op) *WritePath {
 	f.stillHeld()
 	f.setSuccessor()
 	f.path()
-	f.blame()
+	f.findBottleneck()
 	w.MaskedSlowDisk = f.maskedSlowDisk()
 	for i := range w.Unavailable {
 		w.Unavailable[i], _ = f.held(raft.ID(i+1), w.Begin, w.End, Down, Paused)
@@ -129,14 +129,14 @@ func Follow(r *Run, o *api.Op) *WritePath {
 	return w
 }
 
-// settles is how long a write is traced after its response, so that slow members are included.
-const settles = 2 * clock.Second
+// settleTime is how long a write is traced after its response, so that slow members are included.
+const settleTime = 2 * clock.Second
 
 // entryOf searches the history for the entry of an operation that has no index at the current position.
 func entryOf(r *Run, o *api.Op) (term raft.Term, index raft.Index) {
 	for id := o.CallEvent; id <= r.End; id++ {
 		e := r.Event(id)
-		if e == nil || e.At > o.Called+settles {
+		if e == nil || e.At > o.CallTime+settleTime {
 			break
 		}
 		if e.Op != o.ID {

@@ -78,7 +78,7 @@ func TestSearch(t *testing.T) {
 		"part": "partition by ", "twin": "twin by ", "sandbox": "sandbox by ",
 	} {
 		c := Search(query)[0]
-		if got := headword(c) + " by " + c.FoundBy(i18n.English, query); got != want {
+		if got := headword(c) + " by " + c.MatchedName(i18n.English, query); got != want {
 			t.Errorf("Search(%q) starts with %s, want %s", query, got, want)
 		}
 	}

@@ -47,7 +47,7 @@ func Lookup(word string) (*Concept, error) {
 		}
 	}
 	err := errdefs.NoSuch(errdefs.GlossaryTerm, word, known)
-	err.Known, err.Hint = nil, "docs/glossary.md"
+	err.Alternatives, err.Hint = nil, "docs/glossary.md"
 	return nil, err
 }
 
@@ -76,8 +76,8 @@ func Search(query string) []*Concept {
 	return append(starting, containing...)
 }
 
-// FoundBy returns the name by which Search finds c for query, or "" if the headword in l already contains query.
-func (c *Concept) FoundBy(l i18n.Lang, query string) string {
+// MatchedName returns the name by which Search finds c for query, or "" if the headword in l already contains query.
+func (c *Concept) MatchedName(l i18n.Lang, query string) string {
 	if strings.Contains(normalize(c.In(l).Word), normalize(query)) {
 		return ""
 	}

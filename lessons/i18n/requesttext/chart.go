@@ -37,7 +37,7 @@ func Verdict(l i18n.Lang, b *trace.Bar) string {
 	}
 	newer := ""
 	if b.Newer != nil {
-		newer = cmp.Or(i18n.Value(l, explain.ValueTo(b.Newer, o.Key())), i18n.OpValue(l, b.Newer))
+		newer = cmp.Or(i18n.Value(l, explain.ValueForKey(b.Newer, o.Key())), i18n.OpValue(l, b.Newer))
 	}
 	return message.In(l,
 		"value", i18n.OpValue(l, o), "reason", o.Err, "newer", newer, "who", i18n.Member(o.Via),
@@ -73,10 +73,10 @@ func ChartLines(l i18n.Lang, c *trace.Chart) []string {
 	}
 	for i := range c.Bars {
 		o, message := c.Bars[i].Op, i18n.Text("chart.bar")
-		if until(o.Called); o.State == api.OpPending {
+		if until(o.CallTime); o.State == api.OpPending {
 			message = i18n.Text("chart.open")
 		}
-		out = append(out, message.In(l, "from", Millis(o.Called), "to", Millis(o.Returned), "title", o.Label(),
+		out = append(out, message.In(l, "from", Millis(o.CallTime), "to", Millis(o.ReturnTime), "title", o.Label(),
 			"verdict", Verdict(l, &c.Bars[i])))
 	}
 	until(math.MaxInt64)

@@ -27,7 +27,7 @@ var leaderChanges = i18n.Each("slow.*.ousted", trace.NumDelays)
 
 // rejections explains why a member rejected a write, by the rule that it applied.
 var rejections = map[string]i18n.String{
-	config.RuleQuotaByAlarm: i18n.Text("write-path.no-space-left"),
+	config.RuleQuotaAlarm:   i18n.Text("write-path.no-space-left"),
 	config.RuleBackpressure: i18n.Text("write-path.too-much-do"),
 	config.RuleAuthAtApply:  i18n.Text("write-path.no-right"),
 }
@@ -44,31 +44,31 @@ func Millis(t clock.Time) string {
 // Bottleneck states in one sentence what the response to a write waited for the longest.
 func Bottleneck(l i18n.Lang, w *trace.WritePath) string {
 	s := &w.Bottleneck
-	who, message := s.Who, i18n.Text("write-path.usual")
+	who, message := s.Member, i18n.Text("write-path.usual")
 	switch {
 	case w.RejectedBy != raft.None:
 		return rejection(l, w)
 	case w.State == api.OpUnknown && w.Err == apierr.ErrConnReset:
 		message = i18n.Text("write-path.died")
 	case w.Successor != raft.None:
-		if message = leaderChanges[s.Why]; message == (i18n.String{}) {
+		if message = leaderChanges[s.Reason]; message == (i18n.String{}) {
 			message = ongoingDelays[trace.LeadershipLost]
 		}
-		who, s = w.Leader, &trace.Bottleneck{Other: w.Successor}
-	case s.Usual && w.State == api.OpPending:
+		who, s = w.Leader, &trace.Bottleneck{Peer: w.Successor}
+	case s.Normal && w.State == api.OpPending:
 		message = i18n.Text("write-path.starts")
 	case w.MaskedSlowDisk != raft.None:
 		who, message = w.MaskedSlowDisk, i18n.Text("write-path.spared")
-	case s.Usual && s.Why == trace.Link:
+	case s.Normal && s.Reason == trace.Link:
 		message = i18n.Text("write-path.links")
-		s = &trace.Bottleneck{Took: networkTime(w)}
-	case s.Usual:
-	case s.Open && w.State == api.OpUnknown:
-		message = abandonedDelays[s.Why]
-	case s.Open:
-		message = ongoingDelays[s.Why]
+		s = &trace.Bottleneck{Duration: networkTime(w)}
+	case s.Normal:
+	case s.Unfinished && w.State == api.OpUnknown:
+		message = abandonedDelays[s.Reason]
+	case s.Unfinished:
+		message = ongoingDelays[s.Reason]
 	default:
-		message = delays[s.Why]
+		message = delays[s.Reason]
 	}
 	return formatDelay(l, message, w, who, s)
 }
@@ -92,10 +92,10 @@ func DiskWait(l i18n.Lang, w *trace.WritePath) string {
 		return ""
 	}
 	message := i18n.Text("write-path.own")
-	if w.Bottleneck.Who != w.Via {
+	if w.Bottleneck.Member != w.Via {
 		message = i18n.Text("write-path.tells")
 	}
-	return message.In(l, "value", writeLabel(l, w), "who", i18n.Member(w.Bottleneck.Who), "at",
+	return message.In(l, "value", writeLabel(l, w), "who", i18n.Member(w.Bottleneck.Member), "at",
 		Millis(w.CommittedAt-w.Begin))
 }
 
@@ -112,8 +112,8 @@ func rejection(l i18n.Lang, w *trace.WritePath) string {
 // networkTime returns how long the response waited for messages between members.
 func networkTime(w *trace.WritePath) (sum clock.Time) {
 	for i := range w.Path {
-		if w.Path[i].Why == trace.Link {
-			sum += w.Path[i].Took()
+		if w.Path[i].Reason == trace.Link {
+			sum += w.Path[i].Duration()
 		}
 	}
 	return sum
@@ -140,8 +140,8 @@ func Outcome(l i18n.Lang, w *trace.WritePath) string {
 
 func formatDelay(l i18n.Lang, message i18n.String, w *trace.WritePath, who raft.ID, s *trace.Bottleneck) string {
 	return message.In(l,
-		"who", i18n.Member(who), "other", i18n.Member(s.Other), "client", i18n.Client(l, w.Client), "value", writeLabel(l, w),
-		"took", Millis(s.Took), "all", Millis(w.Total()))
+		"who", i18n.Member(who), "other", i18n.Member(s.Peer), "client", i18n.Client(l, w.Client), "value", writeLabel(l, w),
+		"took", Millis(s.Duration), "all", Millis(w.Total()))
 }
 
 // writeLabel returns the key and value of a write, or the label of the request if it has no key.

@@ -26,13 +26,13 @@ func ReadLines(l i18n.Lang, r *trace.ReadPath) []string {
 	out := []string{message.In(l, "client", client, "key", key, "all", Millis(r.End-r.Begin))}
 	for i := range r.Hops {
 		h := &r.Hops[i]
-		took := Millis(h.Took())
+		took := Millis(h.Duration())
 		message := steps[h.Step]
 		if h.Event == 0 {
 			message = pendingSteps[h.Step]
 		}
 		text := strings.Repeat(" ", max(0, 6-len(took))) + took + " ms  " + message.In(l,
-			"client", client, "who", i18n.Member(h.Who), "other", i18n.Member(h.Other), "index", i18n.Number(h.Index),
+			"client", client, "who", i18n.Member(h.Member), "other", i18n.Member(h.Peer), "index", i18n.Number(h.Index),
 			"value", i18n.OpValue(l, o), "rev", i18n.Number(o.Rev))
 		switch h.Rule {
 		case "":

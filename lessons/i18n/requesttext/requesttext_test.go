@@ -28,14 +28,16 @@ func TestEveryDelayHasText(t *testing.T) {
 			w := &trace.WritePath{
 				ID: 3, Title: "c1#3", Client: 1, Value: explain.Value{Key: "a", Value: "1"}, Via: 2, End: 120 * clock.Millisecond,
 				State: api.OpState(bits & 3), Committed: is(2),
-				Bottleneck: trace.Bottleneck{Why: why, Who: 3, Other: 2, Usual: is(3), Open: is(4)},
+				Bottleneck: trace.Bottleneck{Reason: why, Member: 3, Peer: 2, Normal: is(3), Unfinished: is(4)},
 			}
-			w.Bottleneck.Took = 80 * clock.Millisecond
-			w.Path = []trace.Leg{{Why: trace.Link, To: w.Bottleneck.Took}}
+			w.Bottleneck.Duration = 80 * clock.Millisecond
+			w.Path = []trace.Leg{{Reason: trace.Link, To: w.Bottleneck.Duration}}
 			checkSentence(t, func(l i18n.Lang) string { return Bottleneck(l, w) })
-			if w.Bottleneck.Who, w.CommittedAt = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk &&
-				!w.Bottleneck.Usual {
-				w.Path[0] = trace.Leg{Why: trace.Disk, Who: w.Bottleneck.Who, From: w.CommittedAt, To: w.Bottleneck.Took}
+			if w.Bottleneck.Member, w.CommittedAt = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk &&
+				!w.Bottleneck.Normal {
+				w.Path[0] = trace.Leg{
+					Reason: trace.Disk, Member: w.Bottleneck.Member, From: w.CommittedAt, To: w.Bottleneck.Duration,
+				}
 				checkSentence(t, func(l i18n.Lang) string { return DiskWait(l, w) })
 			}
 			if w.State == api.OpUnknown {
@@ -90,7 +92,7 @@ func TestEveryReadStepHasText(t *testing.T) {
 	o := &api.Op{Request: api.Request{ID: 3, Caller: &api.Caller{}, Body: &api.Get{}}}
 	for step := range trace.NumSteps {
 		for _, end := range []uint64{0, 7} {
-			r := &trace.ReadPath{Op: o, Hops: []trace.Hop{{Step: step, Who: 2, Other: 1, Event: end, Index: 3}}}
+			r := &trace.ReadPath{Op: o, Hops: []trace.Hop{{Step: step, Member: 2, Peer: 1, Event: end, Index: 3}}}
 			checkSentence(t, func(l i18n.Lang) string { return ReadLines(l, r)[0] })
 			if end == 0 && pendingSteps[step] == (i18n.String{}) {
 				continue

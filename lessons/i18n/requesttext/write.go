@@ -45,12 +45,12 @@ func WriteLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 	out = append(out, i18n.Text("write-path.begins").In(l,
 		"title", w.Title, "who", i18n.Member(w.Via), "value", writeLabel(l, w)))
 	for i := range w.Path {
-		if leg := &w.Path[i]; leg.Open || leg.Took() >= clock.Millisecond/10 {
+		if leg := &w.Path[i]; leg.Unfinished || leg.Duration() >= clock.Millisecond/10 {
 			out = append(out, legLine(l, w, leg))
 		}
 	}
 	for id := raft.ID(1); int(id) <= members; id++ {
-		if held := w.Unavailable[id-1]; held != trace.Work {
+		if held := w.Unavailable[id-1]; held != trace.Processing {
 			out = append(out, absences[held].In(l, "who", i18n.Member(id)))
 		}
 		if line := stagesOf(l, w, id); line != "" {
@@ -61,17 +61,17 @@ func WriteLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 }
 
 func legLine(l i18n.Lang, w *trace.WritePath, leg *trace.Leg) string {
-	message, at := i18n.Text("write-path.leg"), w.Span(leg.Member, leg.Stage)
+	message, at := i18n.Text("write-path.leg"), w.Span(leg.StageMember, leg.Stage)
 	switch {
-	case leg.Open:
+	case leg.Unfinished:
 		message = i18n.Text("write-path.waits")
 	case at.Done() && leg.To < at.To: // the message was queued at its sender
 		message = i18n.Text("write-path.leaves")
 	}
 	return message.In(l,
-		"took", Millis(leg.Took()), "to", Millis(leg.To-w.Begin), "from", Millis(leg.From-w.Begin),
-		"event", i18n.Number(int64(at.Event)), "deed", stageResults[leg.Stage].In(l, "who", i18n.Member(leg.Member)),
-		"name", i18n.Member(leg.Member)+" "+Stage(l, leg.Stage))
+		"took", Millis(leg.Duration()), "to", Millis(leg.To-w.Begin), "from", Millis(leg.From-w.Begin),
+		"event", i18n.Number(int64(at.Event)), "deed", stageResults[leg.Stage].In(l, "who", i18n.Member(leg.StageMember)),
+		"name", i18n.Member(leg.StageMember)+" "+Stage(l, leg.Stage))
 }
 
 // stagesOf lists the times at which a member completed its stages.

@@ -104,7 +104,7 @@ func (w *writer) members(v *state.View, terms bool) [][]string {
 		if left, runs := m.ElectionTimer(); runs && v.Leader() == nil && m.Raft.Role == raft.Follower {
 			timer = fmt.Sprintf("%d ms", clock.Time(left)*v.Config.Timing.Tick/clock.Millisecond)
 		}
-		is := i18n.HandoutRole(w.Lang, explain.OfMember(v, m.ID).Kind)
+		is := i18n.HandoutRole(w.Lang, explain.MemberSituation(v, m.ID).Kind)
 		rows = append(rows, []string{i18n.Member(m.ID), is, timer, i18n.List(w.Lang, w.log(v, m, terms))})
 	}
 	return dropEmptyColumns(rows)

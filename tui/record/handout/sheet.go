@@ -92,7 +92,7 @@ func picked(lines []lessons.Line) (letters []string) {
 
 // solve applies the solution of step and advances. It returns an error if the solution does not complete the step.
 func solve(p *lessons.Player, step *lessons.Step) error {
-	if err := p.ShowMe(); err != nil {
+	if err := p.ShowSolution(); err != nil {
 		return err
 	}
 	if moved, err := p.Next(); err != nil || moved {

@@ -88,7 +88,7 @@ func (w *writer) task(s *lessons.Step, works []bool) {
 func (w *writer) question(q *lessons.Question) {
 	w.paragraph("**%s**", w.lessonText(q.Text))
 	for i, o := range q.Options {
-		w.option(i, o.Text, w.Answers && o.Right)
+		w.option(i, o.Text, w.Answers && o.Correct)
 		if w.Answers && !o.Reason.Empty() {
 			fmt.Fprintf(&w.text, "  - %s\n", w.lessonText(o.Reason))
 		}

@@ -41,7 +41,7 @@ func (cache effects) of(in *view.Input, o *api.Op) *event.Event {
 // commits reports whether a leader's commit index passed index in e.
 func commits(e *event.Event, index raft.Index) bool {
 	for i := range e.Trace {
-		if t := &e.Trace[i]; t.Kind == raft.TraceCommit && t.Of > 0 && raft.Index(t.Old) < index && index <= t.Index {
+		if t := &e.Trace[i]; t.Kind == raft.TraceCommit && t.Total > 0 && raft.Index(t.Aux) < index && index <= t.Index {
 			return true
 		}
 	}

@@ -44,9 +44,9 @@ func (p *path) follow(in *view.Input, o *api.Op) {
 	*p = path{op: o, last: in.Event(last)}
 	switch run := (&trace.Run{View: in.View, End: last, Event: in.Event}); {
 	case o.IsWrite():
-		p.write = trace.Follow(run, o)
+		p.write = trace.WritePathOf(run, o)
 	case o.IsGet():
-		p.read = trace.Read(run, o)
+		p.read = trace.ReadPathOf(run, o)
 	}
 }
 
@@ -67,11 +67,11 @@ func (p *path) steps(in *view.Input) []step {
 	}
 	if p.read != nil {
 		for _, h := range p.read.Hops {
-			s := step{label("view.clients.hop."+h.Step.String(), h.Who, h.Other, h.Index), &c.Follower, h.From, h.To, h.Event}
+			s := step{label("view.clients.hop."+h.Step.String(), h.Member, h.Peer, h.Index), &c.Follower, h.From, h.To, h.Event}
 			switch {
-			case h.Step == trace.ForwardReadIndex && h.Other == raft.None:
-				s.label = label("view.clients.delay.Leaderless", h.Who, 0, 0)
-			case h.Step == trace.RequestArrives || h.Step == trace.Respond:
+			case h.Step == trace.ForwardReadIndex && h.Peer == raft.None:
+				s.label = label("view.clients.delay.Leaderless", h.Member, 0, 0)
+			case h.Step == trace.ReceiveRequest || h.Step == trace.Respond:
 				s.hue = &c.Neutral
 			case h.Step == trace.WaitForApply || h.Step == trace.ServeLocally:
 				s.hue = &c.MVCC
@@ -81,16 +81,18 @@ func (p *path) steps(in *view.Input) []step {
 	}
 	for i := 0; p.write != nil && i < len(p.write.Path); i++ {
 		l := &p.write.Path[i]
-		s := step{label("view.clients.leg."+l.Stage.String(), l.Member, l.Other, 0), stageHue(c, l.Stage), l.From, l.To, 0}
-		if span := p.write.Span(l.Member, l.Stage); !l.Open {
+		s := step{
+			label("view.clients.leg."+l.Stage.String(), l.StageMember, l.Peer, 0), stageHue(c, l.Stage), l.From, l.To, 0,
+		}
+		if span := p.write.Span(l.StageMember, l.Stage); !l.Unfinished {
 			s.event = span.Event
 		}
 		switch {
-		case l.Why > trace.Link && l.Took() > 0:
-			s.label, s.hue = label("view.clients.delay."+l.Why.String(), l.Who, l.Other, 0), &c.Fault
-		case l.Why == trace.Disk && l.Stage != trace.Write && l.Took() > 0:
-			s.label, s.hue = label("view.clients.leg.Sync", l.Who, 0, 0), &c.WAL
-		case l.Took() == 0 && !l.Open && l.Stage != trace.Commit:
+		case l.Reason > trace.Link && l.Duration() > 0:
+			s.label, s.hue = label("view.clients.delay."+l.Reason.String(), l.Member, l.Peer, 0), &c.Fault
+		case l.Reason == trace.Disk && l.Stage != trace.Write && l.Duration() > 0:
+			s.label, s.hue = label("view.clients.leg.Sync", l.Member, 0, 0), &c.WAL
+		case l.Duration() == 0 && !l.Unfinished && l.Stage != trace.Commit:
 			continue
 		}
 		steps = append(steps, s)
@@ -153,7 +155,7 @@ func (v *View) drawPath(f *frame.Frame, box frame.Rect, in *view.Input) {
 	chart, rest := r.SplitTop(n)
 	longest := slices.MaxFunc(steps, func(a, b step) int { return cmp.Compare(a.to-a.from, b.to-b.from) })
 	for i, s := range steps[first : first+n] {
-		drawStep(f, chart.Row(i), in, &s, s == longest, o.Called, steps[len(steps)-1].to)
+		drawStep(f, chart.Row(i), in, &s, s == longest, o.CallTime, steps[len(steps)-1].to)
 	}
 	if lines := len(frame.Wrap(summary, rest.W)); rest.H > lines {
 		_, rest = rest.SplitTop(1)

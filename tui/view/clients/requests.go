@@ -45,7 +45,7 @@ func (v *View) drawRequests(f *frame.Frame, box frame.Rect, in *view.Input) {
 	head, r := r.SplitTop(faultRows)
 	first, n := window(len(all), focus, r.H)
 	g := newGantt(f, r, in, all[first:first+n])
-	faults := faultsSince(in, v.chart.Faults, all[first].Op.Called)
+	faults := faultsSince(in, v.chart.Faults, all[first].Op.CallTime)
 	for i := range g.bars {
 		g.effects = append(g.effects, v.effects.of(in, g.bars[i].Op))
 	}
@@ -88,15 +88,15 @@ func newGantt(f *frame.Frame, r frame.Rect, in *view.Input, bars []trace.Bar) *g
 // end returns the time at which a request's bar ends.
 func end(in *view.Input, o *api.Op) clock.Time {
 	if o.State == api.OpPending {
-		return max(in.Now, o.Called)
+		return max(in.Now, o.CallTime)
 	}
-	return o.Returned
+	return o.ReturnTime
 }
 
 func (g *gantt) fitAxis(faults []trace.Fault) {
 	var times []clock.Time
 	for i := range g.bars {
-		times = append(times, g.bars[i].Op.Called, end(g.in, g.bars[i].Op))
+		times = append(times, g.bars[i].Op.CallTime, end(g.in, g.bars[i].Op))
 		if e := g.effects[i]; e != nil {
 			times = append(times, e.At)
 		}
@@ -170,9 +170,9 @@ func (g *gantt) drawStaleRead(b *trace.Bar) {
 		return
 	}
 	_, hue := outcome(g.in, b)
-	x, top, bottom := g.axis.column(b.Newer.Returned), g.plot.Y+from*g.pitch, g.plot.Y+to*g.pitch
+	x, top, bottom := g.axis.column(b.Newer.ReturnTime), g.plot.Y+from*g.pitch, g.plot.Y+to*g.pitch
 	g.f.VLine(x, top+1, bottom-top, hue.Text, '│')
-	if n := g.axis.column(b.Op.Called) - x; n > 1 {
+	if n := g.axis.column(b.Op.CallTime) - x; n > 1 {
 		g.f.HLine(x, bottom, n, hue.Text, '─')
 		g.f.Rune(x, bottom, hue.Text, '╰')
 		g.f.Rune(x+n-1, bottom, hue.Text, '▶')
@@ -202,7 +202,7 @@ func (g *gantt) drawBar(i int, focused bool) {
 	}
 	f.Text(g.labels.X+2, y, label, requestLabel(in, o, g.labels.W-len(via)-3-min(1, len(via))))
 	f.Text(g.labels.Right()-1-len(via), y, c.Dim, via)
-	from, to := g.axis.column(o.Called), g.axis.column(end(in, o))
+	from, to := g.axis.column(o.CallTime), g.axis.column(end(in, o))
 	f.HLine(from, y, to-from, bar, '━')
 	f.Rune(from, y, bar, '┣')
 	f.Rune(to, y, bar, endRunes[o.State])
@@ -217,7 +217,7 @@ func (g *gantt) drawBar(i int, focused bool) {
 		f.Rune(x, y, st, '◆')
 	}
 	r := g.outcomes.Row(i * g.pitch)
-	if latency := view.Duration(end(in, o) - o.Called); frame.Width(text)+len(latency) < r.W && !in.Projector {
+	if latency := view.Duration(end(in, o) - o.CallTime); frame.Width(text)+len(latency) < r.W && !in.Projector {
 		f.TextIn(r, frame.Right, c.Dim, latency)
 	}
 	f.TextIn(r, frame.Left, hue.Text, text)

@@ -119,7 +119,8 @@ func checkBars(t *testing.T, f *frame.Frame, v *View, in *view.Input) {
 		if r := f.Cell(s.last, target.Rect.Y).R; r != endRunes[s.op.State] && r != '◆' {
 			t.Errorf("%q ends with %q in state %d", text, r, s.op.State)
 		}
-		if e := v.effects.of(in, s.op); s.op.State == api.OpDone && (e == nil || e.At < s.op.Called || e.At > s.op.Returned) {
+		if e := v.effects.of(in, s.op); s.op.State == api.OpDone && (e == nil || e.At < s.op.CallTime ||
+			e.At > s.op.ReturnTime) {
 			t.Errorf("%q did not take effect between call and response", text)
 		}
 		spans = append(spans, s)

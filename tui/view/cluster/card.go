@@ -87,7 +87,7 @@ func (p *painter) badge(m *state.MemberView, faults []problem) span {
 	g := p.in.Connectivity
 	switch {
 	case !m.Up || g.Conf == nil:
-	case p.in.Situation.Kind == explain.CheckQuorumFailed && p.in.Situation.Who == m.ID && !m.IsLeader():
+	case p.in.Situation.Kind == explain.CheckQuorumFailed && p.in.Situation.Member == m.ID && !m.IsLeader():
 		return span{p.in.T("view.cluster.card.stepped-down"), p.c.Motion.Solid}
 	case m.Installing || len(m.Receiving) > 0:
 		return span{p.in.T("view.cluster.card.installing"), bold(p.c.WAL.Text)}

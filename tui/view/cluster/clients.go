@@ -24,7 +24,7 @@ func isOpen(o *api.Op) bool {
 }
 
 func isRecent(o *api.Op, v *state.View, now clock.Time) bool {
-	return now-o.Returned <= outcomeLinger*latency(v)
+	return now-o.ReturnTime <= outcomeLinger*latency(v)
 }
 
 // outcome returns a symbol and a text for the state of a request as its client sees it.

@@ -123,8 +123,8 @@ func (p *painter) describePanel() []string {
 	for i := range p.subject.campaigns {
 		c := &p.subject.campaigns[i]
 		for _, row := range c.votes.Rows[:c.votes.N] {
-			count := number(row.Yes.Len()) + "/" + number(row.Voters)
-			lines = append(lines, "  "+p.campaignText(c)+": "+names(row.Yes.All())+", "+count+", "+p.quorumText(&row))
+			count := number(row.Granted.Len()) + "/" + number(row.Voters)
+			lines = append(lines, "  "+p.campaignText(c)+": "+names(row.Granted.All())+", "+count+", "+p.quorumText(&row))
 		}
 	}
 	return lines

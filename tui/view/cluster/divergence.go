@@ -112,12 +112,12 @@ func recentTruncations(in *view.Input, reader *explain.Reader) []explain.Dropped
 			return nil
 		}
 	}
-	return reader.Dropped(&window)
+	return reader.DroppedEntries(&window)
 }
 
 // truncatedAt returns the entry that a member had at index i until recently.
 func (s *logSummary) truncatedAt(id raft.ID, i raft.Index) (raft.Entry, bool) {
-	at := slices.IndexFunc(s.truncated, func(t explain.DroppedEntry) bool { return t.Who == id && t.Index == i })
+	at := slices.IndexFunc(s.truncated, func(t explain.DroppedEntry) bool { return t.Member == id && t.Index == i })
 	if at < 0 {
 		return raft.Entry{}, false
 	}

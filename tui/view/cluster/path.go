@@ -85,7 +85,7 @@ func (p *painter) responseStep(o *api.Op) step {
 		s.text, s.state = strings.TrimPrefix(o.Err, "etcdserver: "), failed
 	default:
 		_, outcome := p.outcome(o, 16)
-		took := view.Duration(o.Returned - o.Called)
+		took := view.Duration(o.ReturnTime - o.CallTime)
 		s.text = p.in.T("view.cluster.path.got", "client", client, "outcome", outcome.text, "time", took)
 		s.state = done
 	}

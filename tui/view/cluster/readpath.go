@@ -31,9 +31,9 @@ func (p *painter) readSteps(o *api.Op) []step {
 		case trace.ConfirmLeadership:
 			request.state, quorum.state = done, doneIf(over)
 			if over {
-				quorum.text = p.in.T("view.cluster.read.confirmed", "who", name(h.Who))
+				quorum.text = p.in.T("view.cluster.read.confirmed", "who", name(h.Member))
 			}
-		case trace.TrustLease:
+		case trace.UseLease:
 			request.state, quorum.state, quorum.text = done, skipped, p.in.T("view.cluster.read.lease")
 		case trace.WaitForApply:
 			apply.state, apply.text = doneIf(over), p.in.T("view.cluster.read.applies", "who", who, "index", index(h.Index))

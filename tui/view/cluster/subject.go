@@ -39,10 +39,10 @@ func (s *summary) chooseSubject(in *view.Input) panelSubject {
 	case o.Index > 0:
 		st.acks = s.reader.Tally(&in.Instant, &explain.Situation{Kind: explain.Replicating, Term: o.Term, Index: o.Index})
 	case o.Mode() == api.Linearizable && in.Event != nil:
-		st.hops = trace.Read(&trace.Run{View: in.View, End: in.Pos, Event: in.Event}, o).Hops
+		st.hops = trace.ReadPathOf(&trace.Run{View: in.View, End: in.Pos, Event: in.Event}, o).Hops
 		lead := in.Connectivity.Leader
 		if n := len(st.hops); n > 0 && lead != nil && lead.Raft.Reads.Pending > 0 {
-			if h := &st.hops[n-1]; h.Step == trace.ConfirmLeadership && h.Event == 0 && h.Who == lead.ID {
+			if h := &st.hops[n-1]; h.Step == trace.ConfirmLeadership && h.Event == 0 && h.Member == lead.ID {
 				st.acks = s.reader.Tally(&in.Instant, &explain.Situation{Kind: explain.ReadIndexPending})
 			}
 		}
@@ -113,7 +113,7 @@ func isProposal(o *api.Op) bool { return o.Mode() == api.Proposal || o.Mode() ==
 // findCampaigns returns the leader and the candidates, the most advanced first.
 func (s *summary) findCampaigns(in *view.Input) (list []campaign) {
 	for _, m := range in.View.Members {
-		now := explain.Situation{Who: m.ID, Term: m.Raft.Term}
+		now := explain.Situation{Member: m.ID, Term: m.Raft.Term}
 		switch {
 		case !m.Up || len(m.Raft.Conf.Voters) == 0:
 			continue

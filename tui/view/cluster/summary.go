@@ -53,7 +53,7 @@ func (s *summary) update(in *view.Input) {
 		return
 	}
 	s.key = key
-	s.reader.Steady(&explain.Instant{View: in.View, Now: in.Now}) // update the reader's state without reading the history
+	s.reader.SteadyState(&explain.Instant{View: in.View, Now: in.Now}) // update the reader's state without reading the history
 	s.logs = summarizeLogs(in, &s.reader)
 	s.partition = findPartition(in.Connectivity)
 	s.lost = recentLosses(in)

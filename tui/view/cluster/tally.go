@@ -47,10 +47,10 @@ func (p *painter) drawTally(r frame.Rect, t *tally, seatHeight int) {
 
 func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int) {
 	hue := t.hue
-	if row.Yes.Len() >= row.Quorum {
+	if row.Granted.Len() >= row.Quorum {
 		hue = p.c.Committed
 	}
-	count := number(row.Yes.Len()) + "/" + number(row.Voters)
+	count := number(row.Granted.Len()) + "/" + number(row.Voters)
 	space := r.W - len(count) - 1
 	if t.countShown {
 		space = r.W + 1
@@ -68,13 +68,13 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 		p.drawSeat(seat, style, fitting(seat.W, texts...))
 		seat.X += pitch
 	}
-	for _, id := range row.Yes.All() {
+	for _, id := range row.Granted.All() {
 		put(hue.Solid, name(id))
 	}
 	for _, id := range row.InFlight.All() {
 		put(t.coming.Soft, name(id)+"…", "…")
 	}
-	for range row.Voters - row.Yes.Len() - row.InFlight.Len() {
+	for range row.Voters - row.Granted.Len() - row.InFlight.Len() {
 		put(p.c.Neutral.Soft, "··")
 	}
 	if !t.countShown {
@@ -94,14 +94,14 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 // drawSeatLegend explains the seats of a tally while some responses are in flight.
 func (p *painter) drawSeatLegend(r frame.Rect, t *tally) {
 	row, hue := &t.Rows[0], t.hue
-	if row.InFlight.Len() == 0 || row.Yes.Len() == 0 {
+	if row.InFlight.Len() == 0 || row.Granted.Len() == 0 {
 		return
 	}
-	if row.Yes.Len() >= row.Quorum {
+	if row.Granted.Len() >= row.Quorum {
 		hue = p.c.Committed
 	}
 	legend := []span{
-		{name(row.Yes.All()[0]), hue.Solid},
+		{name(row.Granted.All()[0]), hue.Solid},
 		{" " + p.in.T("view.cluster.legend.counted") + "  ", p.c.Dim},
 		{name(row.InFlight.All()[0]) + "…", t.coming.Soft},
 		{" " + p.in.T("view.cluster.legend.in-flight"), p.c.Dim},
@@ -145,12 +145,12 @@ func (p *painter) drawBracket(r frame.Rect, width int, label string, hue theme.H
 // drawBigTally draws the count in large digits beside a caption, above tall seats. It returns the space that is left.
 func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rect {
 	row, hue := &t.Rows[0], t.hue
-	if row.Yes.Len() >= row.Quorum {
+	if row.Granted.Len() >= row.Quorum {
 		hue = p.c.Committed
 	}
 	if t.N == 1 && r.H >= bigRows+2 && usesBig(p.in) {
 		t.countShown = true
-		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Yes.Len())+"/"+number(row.Voters))
+		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Granted.Len())+"/"+number(row.Voters))
 		p.f.TextWrap(frame.Rect{X: end + 1, Y: r.Y, W: r.Right() - end - 1, H: bigRows}, p.c.Strong, caption)
 		r = below(r, bigRows)
 	} else {
@@ -164,9 +164,9 @@ func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rec
 
 // counted returns the distinct members that are counted in a tally.
 func counted(t *explain.Tally) (ids []raft.ID) {
-	ids = append(ids, t.Rows[0].Yes.All()...)
-	for _, id := range t.Rows[1].Yes.All() {
-		if !t.Rows[0].Yes.Has(id) {
+	ids = append(ids, t.Rows[0].Granted.All()...)
+	for _, id := range t.Rows[1].Granted.All() {
+		if !t.Rows[0].Granted.Has(id) {
 			ids = append(ids, id)
 		}
 	}

@@ -106,7 +106,7 @@ func (p *painter) commitStep(w *write) step {
 		s.text, s.state = p.in.T("view.cluster.path.committed", "index", index(w.Index)), done
 	case w.overwritten:
 		s.text, s.state = p.in.T("view.cluster.path.overwritten", "index", index(w.Index)), failed
-	case acks.N == 1 && acks.Rows[0].Yes.Len() >= acks.Rows[0].Quorum:
+	case acks.N == 1 && acks.Rows[0].Granted.Len() >= acks.Rows[0].Quorum:
 		s.text = p.in.T("view.cluster.path.old-term")
 	}
 	return s

@@ -30,7 +30,7 @@ func (s *sheet) request(id api.OpID) bool {
 		s.field("value", quoted(put.Value), "")
 	}
 	s.field("endpoint", memberName(o.Via), "")
-	s.field(in.T("inspector.message.sent"), o.Called, "")
+	s.field(in.T("inspector.message.sent"), o.CallTime, "")
 	if o.Index != 0 {
 		position := in.T("inspector.entry.position", "index", i18n.Number(o.Index), "term", i18n.Number(o.Term))
 		s.field(in.T("inspector.request.entry"), position, "")
@@ -49,7 +49,7 @@ func (s *sheet) response(o *api.Op) {
 		s.text(s.c.Candidate.Text, in.T("inspector.request.unknown"))
 	}
 	if o.State != api.OpPending {
-		s.field(in.T("inspector.request.latency"), o.Returned-o.Called, "")
+		s.field(in.T("inspector.request.latency"), o.ReturnTime-o.CallTime, "")
 	}
 	if o.Err != "" {
 		s.styled("error", s.c.Fault.Text, view.Clip(o.Err, maxValueCells), "")

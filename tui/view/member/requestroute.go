@@ -20,7 +20,7 @@ func (r *router) request(op *api.Op) bool {
 	if op == nil || op.Mode() == api.ClientSide {
 		return false
 	}
-	r.op, r.start, r.title, r.key = op, op.Called, view.RequestLabel(&op.Request, titleWidth), string(op.Key())
+	r.op, r.start, r.title, r.key = op, op.CallTime, view.RequestLabel(&op.Request, titleWidth), string(op.Key())
 	arrival := r.journal.newest(func(e *event.Event) bool { return e.Kind == event.ClientRequest && e.Op == op.ID })
 	sent := clientMessage(r.in.View, r.m.ID, op, false) != nil
 	arrived := !sent && (arrival != nil || op.Index != 0 || op.State == api.OpDone || op.Watch != 0)
@@ -52,13 +52,13 @@ func (r *router) respond() {
 	op := r.op
 	if op.State == api.OpFailed || op.State == api.OpUnknown {
 		r.err = cmp.Or(r.err, op.Err)
-		r.add("error", pipeRespond, noPart, failed).at = op.Returned
+		r.add("error", pipeRespond, noPart, failed).at = op.ReturnTime
 		return
 	}
 	sent := clientMessage(r.in.View, r.m.ID, op, true) != nil
 	s := r.add("respond", pipeRespond, noPart, progress(sent, op.State == api.OpDone))
 	if s.status == done {
-		s.at = op.Returned
+		s.at = op.ReturnTime
 	}
 }
 

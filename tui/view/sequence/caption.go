@@ -130,8 +130,8 @@ func (c *caption) arrival(in *view.Input) {
 		}
 	}
 	if f := step(c.e, raft.TraceVoteCounted); f != nil {
-		c.votes, c.voters, c.noteHue = f.N, f.Of, &colors.Candidate
-		c.note = in.T("view.sequence.tally", "n", num(f.N), "of", num(f.Of))
+		c.votes, c.voters, c.noteHue = f.N, f.Total, &colors.Candidate
+		c.note = in.T("view.sequence.tally", "n", num(f.N), "of", num(f.Total))
 	}
 	switch {
 	case step(c.e, raft.TraceBacktrack) != nil:
@@ -148,8 +148,8 @@ func (c *caption) arrival(in *view.Input) {
 
 // commit sets the note if a leader advanced its commit index.
 func (c *caption) commit(in *view.Input) {
-	if f := step(c.e, raft.TraceCommit); f != nil && f.Of > 0 {
-		c.votes, c.voters, c.noteHue = f.N, f.Of, &in.Colors().Committed
+	if f := step(c.e, raft.TraceCommit); f != nil && f.Total > 0 {
+		c.votes, c.voters, c.noteHue = f.N, f.Total, &in.Colors().Committed
 		c.note = in.T("view.sequence.committed", "index", num(f.Index))
 	}
 }

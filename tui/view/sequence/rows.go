@@ -85,7 +85,7 @@ func (b *builder) read(in *view.Input, e *event.Event) {
 	if len(e.DroppedEntries) > 0 {
 		b.add(e, row{kind: truncateRow})
 	}
-	if f := step(e, raft.TraceCommit); f != nil && f.Of > 0 && e.Kind != event.Handle {
+	if f := step(e, raft.TraceCommit); f != nil && f.Total > 0 && e.Kind != event.Handle {
 		b.add(e, row{kind: commitRow})
 	}
 	if len(b.rows) == before && b.needsText(e) {

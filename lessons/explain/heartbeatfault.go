@@ -11,28 +11,28 @@ import (
 	"etcdscope/raft"
 )
 
-// Silence is the reason why a member does not hear from a leader.
-type Silence uint8
+// HeartbeatFault is the reason why a member does not receive a leader's heartbeats.
+type HeartbeatFault uint8
 
-// The reasons for silence. Only DiskHangs ends without intervention.
+// HeartbeatFault values. Only DiskBlocked clears without intervention.
 const (
-	Heard          Silence = iota
-	ProcessPaused          // the leader's process is paused
-	ClockStopped           // the leader's clock is stopped, so no heartbeat is ever due
-	OneWayCut              // only the link from the leader is cut
-	LinkCut                // the link is cut in both directions
-	HeartbeatsLost         // the link drops heartbeats
-	HeartbeatsHeld         // the link holds heartbeats back
-	DiskHangs              // the leader is blocked on its disk
-	NumSilences
+	NoHeartbeatFault HeartbeatFault = iota
+	ProcessPaused                   // the leader's process is paused
+	ClockStopped                    // the leader's clock is stopped, so no heartbeat is ever due
+	OneWayCut                       // only the link from the leader is cut
+	LinkCut                         // the link is cut in both directions
+	HeartbeatsLost                  // the link drops heartbeats
+	HeartbeatsHeld                  // the link holds heartbeats back
+	DiskBlocked                     // the leader is blocked on its disk
+	NumHeartbeatFaults
 )
 
 // never is later than any simulated time.
 const never = clock.Time(math.MaxInt64)
 
-// silence returns the reason why new messages from lead do not reach to, or Heard. A busy disk counts while it is busy,
-// and a lossy link once a heartbeat is overdue.
-func (g *Connectivity) silence(lead, to *state.MemberView) Silence {
+// heartbeatFault returns the reason why new messages from lead do not reach to, or NoHeartbeatFault. A busy disk counts
+// while it is busy, and a lossy link once a heartbeat is overdue.
+func (g *Connectivity) heartbeatFault(lead, to *state.MemberView) HeartbeatFault {
 	l := g.Link(lead.ID, to.ID)
 	switch {
 	case lead.Paused:
@@ -48,18 +48,18 @@ func (g *Connectivity) silence(lead, to *state.MemberView) Silence {
 	case l.Holds(raft.MsgHeartbeat):
 		return HeartbeatsHeld
 	case lead.Disk.BusyUntil > g.View.At:
-		return DiskHangs
+		return DiskBlocked
 	}
-	return Heard
+	return NoHeartbeatFault
 }
 
-// Hears reports whether lead is a leader from which the running member m receives heartbeats.
-func (g *Connectivity) Hears(m, lead *state.MemberView) bool {
+// ReceivesHeartbeats reports whether lead is a leader from which the running member m receives heartbeats.
+func (g *Connectivity) ReceivesHeartbeats(m, lead *state.MemberView) bool {
 	if !lead.IsLeader() || g.View.ClusterIDMismatch(lead, m) {
 		return false
 	}
-	switch g.silence(lead, m) {
-	case Heard:
+	switch g.heartbeatFault(lead, m) {
+	case NoHeartbeatFault:
 		return true
 	case ProcessPaused, LinkCut, OneWayCut:
 		return false
@@ -81,10 +81,10 @@ func (g *Connectivity) nextHeartbeat(m *state.MemberView) clock.Time {
 			continue
 		}
 		says := never
-		switch g.silence(lead, m) {
-		case Heard:
+		switch g.heartbeatFault(lead, m) {
+		case NoHeartbeatFault:
 			says = g.after(lead, g.View.At, t.Heartbeat-lead.Raft.HeartbeatElapsed)
-		case DiskHangs:
+		case DiskBlocked:
 			says = lead.Disk.BusyUntil
 		}
 		if says != never {
@@ -127,7 +127,7 @@ func (g *Connectivity) after(m *state.MemberView, from clock.Time, ticks int) cl
 		return from
 	}
 	tick := g.timing().Tick
-	at, ok := m.Clock.When((m.Clock.At(from)/tick + clock.Time(ticks)) * tick)
+	at, ok := m.Clock.SimTime((m.Clock.At(from)/tick + clock.Time(ticks)) * tick)
 	if !ok {
 		return never
 	}
@@ -141,19 +141,19 @@ func (g *Connectivity) SilentLeader() (Situation, bool) {
 	if g.Leader == nil {
 		return Situation{}, false
 	}
-	why, deaf, others := Heard, Members{}, 0
+	why, deaf, others := NoHeartbeatFault, Members{}, 0
 	for _, m := range g.View.Members {
 		if m == g.Leader || !g.IsVoter(m.ID) || !g.Running(m.ID) {
 			continue
 		}
 		others++
-		if s := g.silence(g.Leader, m); s == ProcessPaused || s != Heard && g.heartbeatOverdue(m) {
+		if s := g.heartbeatFault(g.Leader, m); s == ProcessPaused || s != NoHeartbeatFault && g.heartbeatOverdue(m) {
 			deaf.add(m.ID)
 			why = s
 		}
 	}
-	if why == Heard || why == LinkCut || deaf.Len() < others && !g.isQuorum(g.Conf, &deaf) {
+	if why == NoHeartbeatFault || why == LinkCut || deaf.Len() < others && !g.isQuorum(g.Conf, &deaf) {
 		return Situation{}, false
 	}
-	return Situation{Kind: SilentLeader, Who: g.Leader.ID, Silence: why}, true
+	return Situation{Kind: SilentLeader, Member: g.Leader.ID, HeartbeatFault: why}, true
 }

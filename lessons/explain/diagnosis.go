@@ -10,10 +10,10 @@ import (
 	"etcdscope/raft"
 )
 
-// Suspect is the most likely cause of an invariant violation. The zero value means that no search was made.
-type Suspect struct {
+// Diagnosis is the most likely cause of an invariant violation. The zero value means that no search was made.
+type Diagnosis struct {
 	Cause    Cause
-	Who      raft.ID
+	Member   raft.ID
 	Rule     string
 	From, To int64  // revisions
 	Event    uint64 // ID of the event that introduced it, or 0 if it was present from the start
@@ -29,12 +29,12 @@ const (
 	InconsistentRestore       // a restore gave members different data
 	RequestDuplicated         // a command duplicated a request in flight
 	RuleDisabled              // Rule was disabled
-	FsyncIgnored              // the disk of Who acknowledged an fsync without persisting the data
-	DiskCorrupted             // the disk of Who corrupted stored data
-	SyncFailed                // an fsync of Who failed
-	DataWiped                 // Who restarted with an empty disk
-	DataReplaced              // Who restarted with a different data directory
-	ForcedNewCluster          // Who was started with --force-new-cluster
+	FsyncIgnored              // the disk of Member acknowledged an fsync without persisting the data
+	DiskCorrupted             // the disk of Member corrupted stored data
+	SyncFailed                // an fsync of Member failed
+	DataWiped                 // Member restarted with an empty disk
+	DataReplaced              // Member restarted with a different data directory
+	ForcedNewCluster          // Member was started with --force-new-cluster
 	LeaseRead                 // leaders serve lease-based reads
 	Unexplained               // no known cause applies
 	NumCauses                 // number of Cause values
@@ -45,7 +45,8 @@ var causeScope = [NumCauses]string{
 	RevisionRolledBack: "watch_ordered watch_complete", RequestDuplicated: "write_once", LeaseRead: "linearizable",
 }
 
-// ruleScope lists, by rule name prefix, the invariants that disabling a rule can violate. Other rules can violate any.
+// ruleScope lists, by rule name prefix, the invariants that disabling a rule can violate. All other rules can violate
+// any.
 var ruleScope = []struct{ rules, promises string }{
 	{"lock-", "lock_fencing"},
 	{"session-", "lock_fencing lease_keys"},
@@ -56,7 +57,7 @@ var ruleScope = []struct{ rules, promises string }{
 }
 
 // mayViolate reports whether x can have violated the named invariant.
-func (x *Suspect) mayViolate(name string) bool {
+func (x *Diagnosis) mayViolate(name string) bool {
 	promises := causeScope[x.Cause]
 	for _, r := range ruleScope {
 		if strings.HasPrefix(x.Rule, r.rules) {
@@ -66,26 +67,26 @@ func (x *Suspect) mayViolate(name string) bool {
 	return promises == "" || slices.Contains(strings.Fields(promises), name)
 }
 
-// suspect searches the history up to the violation in m for the most likely cause of violating the named invariant.
-func (s *Instant) suspect(name string, m *Situation) Suspect {
-	var best suspicion
-	for _, x := range s.suspicions(m.Violation.Event) { // the latest wins ties
-		if x.worked && x.mayViolate(name) && (best.Cause == NoCause || x.compare(&best, m) >= 0) {
+// diagnose searches the history up to the violation in m for the most likely cause of violating the named invariant.
+func (s *Instant) diagnose(name string, m *Situation) Diagnosis {
+	var best hypothesis
+	for _, x := range s.hypotheses(m.Violation.Event) { // the latest wins ties
+		if x.tookEffect && x.mayViolate(name) && (best.Cause == NoCause || x.compare(&best, m) >= 0) {
 			best = x
 		}
 	}
 	if best.Cause == NoCause {
-		return Suspect{Cause: Unexplained}
+		return Diagnosis{Cause: Unexplained}
 	}
-	return best.Suspect
+	return best.Diagnosis
 }
 
-// suspicions returns all possible causes up to the event until, oldest first.
-func (s *Instant) suspicions(until uint64) (all []suspicion) {
+// hypotheses returns all possible causes up to the event until, oldest first.
+func (s *Instant) hypotheses(until uint64) (all []hypothesis) {
 	newest := int64(0)
 	if c := s.View.Config; c != nil {
 		for _, rule := range c.Off {
-			all = append(all, suspicion{Suspect: Suspect{Cause: RuleDisabled, Rule: rule}, worked: true})
+			all = append(all, hypothesis{Diagnosis: Diagnosis{Cause: RuleDisabled, Rule: rule}, tookEffect: true})
 		}
 	}
 	for id := uint64(1); id <= s.Pos; id++ {
@@ -94,7 +95,7 @@ func (s *Instant) suspicions(until uint64) (all []suspicion) {
 		case e == nil: // no longer in the history
 			continue
 		case id > until: // later events only show which rules were still enabled
-			all = slices.DeleteFunc(all, func(x suspicion) bool { return x.Event == 0 && switches(e, fault.RuleOff, x.Rule) })
+			all = slices.DeleteFunc(all, func(x hypothesis) bool { return x.Event == 0 && switches(e, fault.RuleOff, x.Rule) })
 			continue
 		case e.Kind == event.Apply:
 			newest = max(newest, e.Applied().Rev)
@@ -103,10 +104,10 @@ func (s *Instant) suspicions(until uint64) (all []suspicion) {
 			all[i].follow(e)
 		}
 		for i := range e.Changes {
-			all = append(all, suspicious(e, &e.Changes[i], newest)...)
+			all = append(all, hypothesesOf(e, &e.Changes[i], newest)...)
 		}
 	}
-	return slices.DeleteFunc(all, func(x suspicion) bool { return x.Cause == RuleDisabled && !isSafetyRule(x.Rule) })
+	return slices.DeleteFunc(all, func(x hypothesis) bool { return x.Cause == RuleDisabled && !isSafetyRule(x.Rule) })
 }
 
 // isSafetyRule reports whether disabling the rule can lead to an invariant violation.
@@ -114,15 +115,16 @@ func isSafetyRule(rule string) bool {
 	return slices.ContainsFunc(config.Rules(), func(r config.Rule) bool { return r.Name == rule && r.Safety })
 }
 
-// suspicious returns the possible causes introduced by the change c. newest is the highest revision applied before it.
-func suspicious(e *event.Event, c *fault.Change, newest int64) (out []suspicion) {
-	x := Suspect{Event: e.ID}
+// hypothesesOf returns the possible causes introduced by the change c. newest is the highest revision applied before
+// it.
+func hypothesesOf(e *event.Event, c *fault.Change, newest int64) (out []hypothesis) {
+	x := Diagnosis{Event: e.ID}
 	switch c.Kind {
 	case fault.RuleOff:
 		x.Cause, x.Rule = RuleDisabled, c.Rule
 	case fault.Restored:
 		if c.Divergent {
-			out = append(out, suspicion{Suspect: Suspect{Cause: InconsistentRestore, Event: e.ID}, worked: true})
+			out = append(out, hypothesis{Diagnosis: Diagnosis{Cause: InconsistentRestore, Event: e.ID}, tookEffect: true})
 		}
 		if c.Rev < newest {
 			x.Cause, x.From, x.To = RevisionRolledBack, newest, c.Rev
@@ -143,11 +145,11 @@ func suspicious(e *event.Event, c *fault.Change, newest int64) (out []suspicion)
 	}
 	worked := !later[x.Cause] || c.Kind == fault.Started && e.Err == ""
 	for _, id := range c.Members {
-		x.Who = id
-		out = append(out, suspicion{Suspect: x, worked: worked})
+		x.Member = id
+		out = append(out, hypothesis{Diagnosis: x, tookEffect: worked})
 	}
 	if len(c.Members) == 0 {
-		out = append(out, suspicion{Suspect: x, worked: worked})
+		out = append(out, hypothesis{Diagnosis: x, tookEffect: worked})
 	}
 	return out
 }
@@ -169,29 +171,29 @@ func startCause(c *fault.Change) Cause {
 	return NoCause
 }
 
-// blames returns the suspect for the violation in m. The result is cached, because the search scans the whole run.
-func (r *Reader) blames(s *Instant, m *Situation) Suspect {
+// diagnosis returns the diagnosis for the violation in m. The result is cached, because the search scans the whole run.
+func (r *Reader) diagnosis(s *Instant, m *Situation) Diagnosis {
 	if m.Violation.Name == "" {
-		return Suspect{}
+		return Diagnosis{}
 	}
 	name := m.Violation.Name
 	if m.Kind == LostWrite {
 		name = lostWrites
 	}
-	b := blamed{s.Event(m.Violation.Event), name, Suspect{}}
+	b := diagnosisCache{s.Event(m.Violation.Event), name, Diagnosis{}}
 	if b.event != r.blamed.event || name != r.blamed.invariant {
-		b.suspect = s.suspect(name, m)
+		b.diagnosis = s.diagnose(name, m)
 		r.blamed = b
 	}
-	return r.blamed.suspect
+	return r.blamed.diagnosis
 }
 
 // lostWrites is the name of the invariant that acknowledged writes are never lost.
 const lostWrites = "durability"
 
-// blamed caches the last result of Reader.blames.
-type blamed struct {
+// diagnosisCache caches the last result of Reader.diagnosis.
+type diagnosisCache struct {
 	event     *event.Event
 	invariant string
-	suspect   Suspect
+	diagnosis Diagnosis
 }
