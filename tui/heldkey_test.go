@@ -24,7 +24,7 @@ func TestHeldKeysKeepUp(t *testing.T) {
 		if took := time.Since(start); took > time.Duration(repeats)*every {
 			t.Errorf("%d times %s took %v", repeats, key, took)
 		}
-		if n := len(s.view().Ops) + len(s.m.session.Marks()) - before; n < 100 {
+		if n := len(s.view().Ops) + len(s.m.session.Marks()) - before; n < repeats/9 {
 			t.Errorf("%s did something %d times only", key, n)
 		}
 	}

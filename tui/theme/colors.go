@@ -76,7 +76,7 @@ var (
 	// The 256-color palettes are chosen by hand, because rounding would turn pale hues gray and muted tints into saturated
 	// blocks. In the 16-color palettes several hues share a color: the terminal defines the actual values, blue is
 	// unreadable on black, and yellow, green and cyan are unreadable on white.
-	indexedDarkColors = colorSpec{"252", "231", "246", "240", "16", "16", [10]hueSpec{
+	indexedDarkColors = colorSpec{"252", "231", "248", "240", "16", "16", [10]hueSpec{
 		{"221", "236", "221"},
 		{"215", "236", "215"},
 		{"111", "236", "111"},
@@ -89,8 +89,8 @@ var (
 		{"249", "236", "249"},
 	}}
 	indexedLightColors = colorSpec{"235", "16", "241", "248", "16", "231", [10]hueSpec{
-		{"94", "230", "221"},
-		{"124", "223", "215"},
+		{"58", "230", "221"},
+		{"94", "255", "215"},
 		{"25", "189", "111"},
 		{"22", "194", "149"},
 		{"124", "224", "210"},
