@@ -98,5 +98,5 @@ func (p *painter) tailState(m *state.MemberView) (word span, symbol string) {
 	case !m.Up || !p.in.Connectivity.FsyncEnabled():
 		return span{p.in.T("view.cluster.wal.unsynced"), p.c.Candidate.Text}, "…"
 	}
-	return span{p.in.T("view.cluster.wal.syncing"), p.c.Strong}, "…"
+	return span{p.in.T("view.cluster.wal.syncing"), p.c.Dim}, "…"
 }
