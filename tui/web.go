@@ -12,10 +12,10 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
-	"etcdscope/tui/buttons"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/screen"
 	"etcdscope/tui/screentext"
+	"etcdscope/tui/web/buttons"
 )
 
 // webController adapts the App to the web page, whose visitors use buttons and may have no keyboard.

@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"etcdscope/lessons/i18n"
-	"etcdscope/tui/buttons"
 	"etcdscope/tui/lessonpage"
 	"etcdscope/tui/screentext"
 	"etcdscope/tui/view/inspector"
+	"etcdscope/tui/web/buttons"
 )
 
 // ScreenText returns the text of the current frame and the available actions, for the web page and screen readers.

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"etcdscope/cluster/session"
-	"etcdscope/cmd/release/engine"
-	"etcdscope/cmd/release/site"
+	"etcdscope/tui/web/engine"
+	"etcdscope/tui/web/site"
 )
 
 // downloads is the subdirectory of the site that contains the binaries.

@@ -19,8 +19,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"etcdscope/cluster/session"
-	"etcdscope/cmd/release/engine"
-	"etcdscope/cmd/release/site"
+	"etcdscope/tui/web/engine"
+	"etcdscope/tui/web/site"
 )
 
 // built spares a developer the minutes that building takes.

@@ -1,4 +1,4 @@
-module etcdscope/tui/record/browser
+module etcdscope/tui/web/browser
 
 go 1.26.0
 

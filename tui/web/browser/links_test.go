@@ -16,7 +16,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
-	"etcdscope/cmd/release/engine"
+	"etcdscope/tui/web/engine"
 )
 
 // byLinks is what addresses open, and how they follow the user.

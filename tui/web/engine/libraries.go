@@ -24,7 +24,7 @@ var libraries = []library{
 }
 
 // missing is the directory of the replacement files, relative to the module root.
-const missing = "cmd/release/engine/_missing"
+const missing = "tui/web/engine/_missing"
 
 // overlay writes a file for go build -overlay to dir and returns its path. The overlay merges each library with its
 // replacement files without copying anything, which keeps the build reproducible.
