@@ -20,18 +20,19 @@ import (
 	"etcdscope/tui/record"
 )
 
-// patience is how long a long test may take: machines of a CI are busy.
-const patience = 10 * time.Minute
+// testTimeout bounds a long test. It is generous because CI machines are often overloaded.
+const testTimeout = 10 * time.Minute
 
-// start runs a browser until the test ends.
-func start(t *testing.T) context.Context {
+// startBrowser starts Chromium, which runs until the test ends.
+func startBrowser(t *testing.T) context.Context {
 	t.Helper()
-	limited, cancel := context.WithTimeout(t.Context(), 2*patience+*lasting)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*testTimeout+*soakDuration)
 	t.Cleanup(cancel)
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.NoSandbox) // root has none, and the page is ours
-	own, cancel := chromedp.NewExecAllocator(limited, options...)
+	// The sandbox is unavailable to root, and only our own pages are loaded.
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.NoSandbox)
+	allocator, cancel := chromedp.NewExecAllocator(ctx, options...)
 	t.Cleanup(cancel)
-	browser, cancel := chromedp.NewContext(own)
+	browser, cancel := chromedp.NewContext(allocator)
 	t.Cleanup(cancel)
 	if err := chromedp.Do(browser); err != nil {
 		t.Fatal(err)
@@ -39,43 +40,47 @@ func start(t *testing.T) context.Context {
 	return browser
 }
 
-// pictures is how many a film has. The first stands for an hour, since people read; the others come every 50 ms. Every
-// fourth begins a chapter.
-const pictures = 12
+// frameCount is the number of frames in a test recording. The first lasts an hour, like a pause for reading, and the
+// others last 50 ms each. Every fourth frame begins a chapter.
+const frameCount = 12
 
-func begin(n int) time.Duration {
+func frameTime(n int) time.Duration {
 	if n == 0 {
 		return 0
 	}
 	return time.Hour + time.Duration(n)*50*time.Millisecond
 }
 
-// film writes a recording; its pictures before the first one look like that. The brightness of the first cell is the
-// number of a picture.
-func film(t *testing.T, first int) (path string) {
+// writeRecording writes an HTML recording and returns its path. Frames before first are copies of that frame. The
+// brightness of the first cell encodes the frame number.
+func writeRecording(t *testing.T, first int) (path string) {
 	t.Helper()
-	path = filepath.Join(t.TempDir(), fmt.Sprintf("film%d.html", first))
+	path = filepath.Join(t.TempDir(), fmt.Sprintf("recording%d.html", first))
 	file, err := os.Create(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, f := record.NewHTML(file, record.Options{Scheme: record.Dark, Title: hostile, Lang: i18n.English}), frame.New(30, 4)
-	marks := [...]record.Caption{
+	w := record.NewHTML(file, record.Options{Scheme: record.Dark, Title: hostile, Lang: i18n.English})
+	f := frame.New(30, 4)
+	captions := [...]record.Caption{
 		{Name: "one", Text: i18n.String{i18n.English: "One.", i18n.Chinese: "一。"}},
-		{Name: "two", Text: i18n.String{i18n.English: "Two?", i18n.Chinese: "二？"}, Answers: []i18n.String{{"Yes", "是"}, {hostile, hostile}}},
+		{
+			Name: "two", Text: i18n.String{i18n.English: "Two?", i18n.Chinese: "二？"},
+			Answers: []i18n.String{{"Yes", "是"}, {hostile, hostile}},
+		},
 		{Name: hostile, Text: i18n.String{i18n.English: hostile, i18n.Chinese: hostile}},
 	}
-	for n := range pictures {
-		draw(f, max(n, first))
-		err = w.Show(begin(n), f)
+	for n := range frameCount {
+		drawFrame(f, max(n, first))
+		err = w.Show(frameTime(n), f)
 		if n%4 == 0 && err == nil {
-			err = w.Mark(begin(n), marks[n/4])
+			err = w.Mark(frameTime(n), captions[n/4])
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := w.End(begin(pictures)); err != nil {
+	if err := w.End(frameTime(frameCount)); err != nil {
 		t.Fatal(err)
 	}
 	if err := file.Close(); err != nil {
@@ -84,28 +89,28 @@ func film(t *testing.T, first int) (path string) {
 	return path
 }
 
-// draw draws a picture with every kind of sign, at another place each time.
-func draw(f *frame.Frame, n int) {
+// drawFrame draws frame n, which contains every kind of glyph at a position that depends on n.
+func drawFrame(f *frame.Frame, n int) {
 	f.Reset(f.Size())
 	f.Clear(frame.Rect{W: 1, H: 1}, frame.Style{BG: frame.RGB(uint32(n) * 0x101010)})
-	look := frame.Style{FG: frame.Index(uint8(9 + n%6)), Attrs: frame.Attr(1 << (n % 6))}
-	f.Text(n, n%3+1, look, "jÅ@▼● 中文 █▞─┼░⣿★ <b>")
+	style := frame.Style{FG: frame.Index(uint8(9 + n%6)), Attrs: frame.Attr(1 << (n % 6))}
+	f.Text(n, n%3+1, style, "jÅ@▼● 中文 █▞─┼░⣿★ <b>")
 }
 
-// page is an opened recording.
+// page is a browser tab.
 type page struct {
 	t   *testing.T
 	tab context.Context
 }
 
-// open opens a recording, which needs nothing but itself.
-func open(browser context.Context, t *testing.T, path string) *page {
+// openRecording opens a recording. The test fails if it loads any other file.
+func openRecording(browser context.Context, t *testing.T, path string) *page {
 	t.Helper()
 	return visit(browser, t, "file://"+path, "file://"+path)
 }
 
-// visit opens an address. Should the page ask for anything that does not begin with home, or complain of anything
-// that is not expected, the test fails.
+// visit opens address in a new tab. The test fails if the page requests a URL without the prefix home, throws an
+// exception, or logs an error that contains none of the expected strings.
 func visit(browser context.Context, t *testing.T, address, home string, expected ...string) *page {
 	t.Helper()
 	tab, cancel := chromedp.NewContext(browser)
@@ -114,14 +119,14 @@ func visit(browser context.Context, t *testing.T, address, home string, expected
 		switch e := event.(type) {
 		case *network.EventRequestWillBeSent:
 			if url := e.Request.URL; !strings.HasPrefix(url, home) && !strings.HasPrefix(url, "data:") {
-				t.Errorf("the page asks for %s", e.Request.URL)
+				t.Errorf("unexpected request for %s", e.Request.URL)
 			}
 		case *runtime.EventExceptionThrown:
-			t.Errorf("the page fails: %v", e.ExceptionDetails)
+			t.Errorf("uncaught exception: %v", e.ExceptionDetails)
 		case *log.EventEntryAdded:
-			known := slices.ContainsFunc(expected, func(text string) bool { return strings.Contains(e.Entry.Text, text) })
-			if e.Entry.Level == log.EntryLevelError && !known {
-				t.Errorf("the browser complains: %s", e.Entry.Text)
+			matches := func(text string) bool { return strings.Contains(e.Entry.Text, text) }
+			if e.Entry.Level == log.EntryLevelError && !slices.ContainsFunc(expected, matches) {
+				t.Errorf("browser logged an error: %s", e.Entry.Text)
 			}
 		}
 	})
@@ -150,8 +155,8 @@ func (p *page) click(on string) {
 	}
 }
 
-// text is what an expression says, or promises to say.
-func (p *page) text(expression string) string {
+// eval evaluates a JavaScript expression that yields a string or a promise of one.
+func (p *page) eval(expression string) string {
 	p.t.Helper()
 	out, err := chromedp.Run(p.tab, chromedp.Evaluate[string](expression, chromedp.EvalAwaitPromise))
 	if err != nil {
@@ -160,8 +165,8 @@ func (p *page) text(expression string) string {
 	return out
 }
 
-// wants holds the page to a picture, its caption and the answers to choose from, once it stands still.
-func (p *page) wants(when string, picture int, says, answers string) {
+// expectFrame waits until playback stops, then checks the frame number, the caption and the offered answers.
+func (p *page) expectFrame(when string, number int, caption, answers string) {
 	p.t.Helper()
 	const seen = `new Promise(done => {
 		const look = () => {
@@ -171,7 +176,7 @@ func (p *page) wants(when string, picture int, says, answers string) {
 		};
 		look();
 	})`
-	if got, want := p.text(seen), fmt.Sprintf("%d|%s|%s", picture, says, answers); got != want {
+	if got, want := p.eval(seen), fmt.Sprintf("%d|%s|%s", number, caption, answers); got != want {
 		p.t.Errorf("%s: want %q, got %q", when, want, got)
 	}
 }

@@ -1,5 +1,6 @@
-// Package browser plays recordings, and the program itself, in a real browser. It is a module of its own: go test ./...
-// needs nothing but Go, and these tests need Chromium, which .ci/run installs where it can.
+// Package browser tests the recordings, the website and the WebAssembly build in a real browser. It contains only
+// tests.
 //
-// It holds nothing but tests; nothing imports it.
+// It is a separate module so that go test ./... needs nothing but Go. These tests need Chromium, which .ci/run installs
+// if it can.
 package browser

@@ -2,7 +2,7 @@ package browser
 
 import (
 	"context"
-	_ "embed" // what reads along
+	_ "embed" // for observer.js
 	"flag"
 	"fmt"
 	"io"
@@ -23,18 +23,18 @@ import (
 	"etcdscope/tui/web/site"
 )
 
-// built spares a developer the minutes that building takes.
-var built = flag.String("engine", "", "a folder into which engine.Build has written; without one it is built")
+// prebuiltDir saves developers the minutes that a build takes.
+var prebuiltDir = flag.String("engine", "", "output directory of engine.Build; if empty, the engine is built")
 
-// policy is that of the site. Here workers have to keep to it, too.
+// policy is the site's Content Security Policy. It is sent as a header here, so that it also applies to workers.
 const policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; connect-src 'self'; " +
 	"style-src 'self'; img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'"
 
-// Where things are: the site lies in a folder of its host, and in it the page on which the program is alone.
+// The test server hosts the site in a subdirectory, sitePath. playPath is the page that contains only the program.
 const (
-	root  = "../../.." // of the source
-	home  = "/etcd/"
-	alone = home + "play/"
+	root     = "../../.." // root of the source tree
+	sitePath = "/etcd/"
+	playPath = sitePath + "play/"
 )
 
 func must(t *testing.T, err error) {
@@ -44,11 +44,11 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// laid returns the folder into which the program for browsers is built.
-func laid(t *testing.T) string {
+// buildEngine builds the WebAssembly engine, unless -engine is set, and returns its directory.
+func buildEngine(t *testing.T) string {
 	t.Helper()
-	if *built != "" {
-		return *built
+	if *prebuiltDir != "" {
+		return *prebuiltDir
 	}
 	dir := t.TempDir()
 	here, err := os.Getwd()
@@ -59,21 +59,21 @@ func laid(t *testing.T) string {
 	return dir
 }
 
-// pages are those of the site. A film is made once for all tests.
-var pages = sync.OnceValues(func() (site.Site, error) { return site.New(site.Options{}) })
+// sitePages is shared by all tests, so that each recording is rendered only once.
+var sitePages = sync.OnceValues(func() (site.Site, error) { return site.New(site.Options{}) })
 
-// host serves the site with the engines of a directory, and may go away. Each is another site to a browser.
+// host serves the site and the engines of one directory. Each host is a separate origin, with its own storage.
 type host struct {
 	*httptest.Server
 	mux *http.ServeMux
 }
 
-func hosted(t *testing.T, dir string) *host {
+func newHost(t *testing.T, dir string) *host {
 	t.Helper()
-	all, err := pages()
+	all, err := sitePages()
 	must(t, err)
 	h, engines := &host{mux: http.NewServeMux()}, http.FileServer(http.Dir(dir))
-	h.mux.Handle(home, http.StripPrefix(strings.TrimSuffix(home, "/"), http.HandlerFunc(
+	h.mux.Handle(sitePath, http.StripPrefix(strings.TrimSuffix(sitePath, "/"), http.HandlerFunc(
 		func(w http.ResponseWriter, r *http.Request) {
 			if strings.HasPrefix(r.URL.Path, "/play") {
 				engines.ServeHTTP(w, r)
@@ -81,8 +81,8 @@ func hosted(t *testing.T, dir string) *host {
 				all.ServeHTTP(w, r)
 			}
 		})))
-	h.text("/empty", "text/html", "") // a page without the program
-	h.text("/favicon.ico", "text/html", "")
+	h.addFile("/empty", "text/html", "") // a page without the program
+	h.addFile("/favicon.ico", "text/html", "")
 	h.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !r.URL.Query().Has("without-header") {
 			w.Header().Set("Content-Security-Policy", policy)
@@ -93,94 +93,94 @@ func hosted(t *testing.T, dir string) *host {
 	return h
 }
 
-// text adds a file.
-func (h *host) text(path, kind, text string) {
+// addFile serves text at path with the given content type.
+func (h *host) addFile(path, kind, text string) {
 	h.mux.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", kind)
-		_, _ = io.WriteString(w, text) // who has gone needs nothing more
+		_, _ = io.WriteString(w, text) // fails only if the client has disconnected
 	})
 }
 
-//go:embed seen.js
-var readAlong string
+//go:embed observer.js
+var observerScript string
 
-// watch opens a page of a host, and reads along what the program draws there. The browser may complain of what is
-// expected.
-func watch(browser context.Context, t *testing.T, h *host, path string, expected ...string) *page {
+// observe opens path on h with observer.js installed. The browser may log errors that contain an expected string.
+func observe(browser context.Context, t *testing.T, h *host, path string, expected ...string) *page {
 	t.Helper()
 	p := visit(browser, t, h.URL+"/empty", h.URL, expected...)
-	script := cdppage.AddScriptToEvaluateOnNewDocumentParams{Source: readAlong}
+	script := cdppage.AddScriptToEvaluateOnNewDocumentParams{Source: observerScript}
 	_, err := chromedp.Call(p.tab, cdppage.AddScriptToEvaluateOnNewDocument, script)
 	must(t, err)
 	must(t, chromedp.Do(p.tab, chromedp.Navigate(h.URL+path)))
 	return p
 }
 
-// calm is watch for a user who wants no films: a test could not know whether one is still playing.
-func calm(browser context.Context, t *testing.T, h *host, path string) *page {
+// observeReducedMotion is like observe but disables animations, because a test cannot tell when one has ended.
+func observeReducedMotion(browser context.Context, t *testing.T, h *host, path string) *page {
 	t.Helper()
-	p := watch(browser, t, h, "/empty")
-	p.withoutFilms()
+	p := observe(browser, t, h, "/empty")
+	p.reduceMotion()
 	must(t, chromedp.Do(p.tab, chromedp.Navigate(h.URL+path)))
 	return p
 }
 
-func (p *page) withoutFilms() {
+func (p *page) reduceMotion() {
 	p.t.Helper()
-	wish := []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}
-	_, err := chromedp.Call(p.tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: wish})
+	features := []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}
+	_, err := chromedp.Call(p.tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
 	must(p.t, err)
 }
 
-// until waits for an expression to become true, also on a page that comes later: while one gives way to another, it
-// has no answer. What there is to read comes with the failure.
-func (p *page) until(holds string) {
+// waitFor waits until a JavaScript condition is true. Evaluation fails during a navigation, so errors are retried. On
+// timeout it fails the test with the page's contents.
+func (p *page) waitFor(condition string) {
 	p.t.Helper()
-	look := fmt.Sprintf(`new Promise(done => {
+	script := fmt.Sprintf(`new Promise(done => {
 		const end = Date.now() + 1000, look = () => %s ? done("yes") : Date.now() > end ?
-			done(location.href + "\n" + window.seen + "\n" + document.body?.innerText) : setTimeout(look, 5);
+			done(location.href + "\n" + window.screenText + "\n" + document.body?.innerText) : setTimeout(look, 5);
 		look();
-	})`, holds)
-	for end := time.Now().Add(patience / 5); ; {
-		seen, err := chromedp.Run(p.tab, chromedp.Evaluate[string](look, chromedp.EvalAwaitPromise))
+	})`, condition)
+	for end := time.Now().Add(testTimeout / 5); ; {
+		seen, err := chromedp.Run(p.tab, chromedp.Evaluate[string](script, chromedp.EvalAwaitPromise))
 		if seen == "yes" {
 			return
 		}
 		if time.Now().After(end) || p.tab.Err() != nil {
-			p.t.Fatalf("%s does not come (%v). There is only:\n%s", holds, err, seen)
+			p.t.Fatalf("timed out waiting for %s (%v); the page shows:\n%s", condition, err, seen)
 		}
 	}
 }
 
-// sees waits until the program shows a text.
-func (p *page) sees(text string) {
+// waitForText waits until text appears on the canvas or on a button.
+func (p *page) waitForText(text string) {
 	p.t.Helper()
-	p.until(fmt.Sprintf("window.seen?.includes(%q)", text))
+	p.waitFor(fmt.Sprintf("window.screenText?.includes(%q)", text))
 }
 
-// arrives waits until the browser is at an address of the host.
-func (p *page) arrives(at string) {
+// waitForURL waits until the path, query and fragment of the page's URL equal at.
+func (p *page) waitForURL(at string) {
 	p.t.Helper()
-	p.until(fmt.Sprintf("location.pathname + location.search + location.hash === %q", at))
+	p.waitFor(fmt.Sprintf("location.pathname + location.search + location.hash === %q", at))
 }
 
-// keptOffline waits until the browser has a copy of the program.
-func (p *page) keptOffline() {
+// waitForOfflineCache waits until the service worker has cached all files of the engine.
+func (p *page) waitForOfflineCache() {
 	p.t.Helper()
-	p.text(fmt.Sprintf(`import("%sbuild.js").then(async ({ files }) => {
+	p.eval(fmt.Sprintf(`import("%sbuild.js").then(async ({ files }) => {
 		for (const name of files) {
-			while (!await caches.match(%[1]q + name.replace("index.html", ""))) await new Promise(on => setTimeout(on, 50));
+			const url = %[1]q + name.replace("index.html", "");
+			while (!await caches.match(url)) await new Promise(on => setTimeout(on, 50));
 		}
 		return "";
-	})`, alone))
+	})`, playPath))
 }
 
-// plays presses keys, each once the text before it is seen.
-func (p *page) plays(steps ...string) {
+// play takes alternating texts and keys. It waits for each text and then presses the key that follows it.
+func (p *page) play(steps ...string) {
 	p.t.Helper()
 	for i, step := range steps {
 		if i%2 == 0 {
-			p.sees(step)
+			p.waitForText(step)
 		} else {
 			p.press(step)
 		}

@@ -13,10 +13,10 @@ import (
 	"testing"
 )
 
-var otherBrowser = flag.String("firefox", "", "the program of Firefox, to try that, too")
+var firefoxPath = flag.String("firefox", "", "path of Firefox; if empty, only Chromium is tested")
 
-// inFirefox is a page that tries the program by itself, and posts what it has seen: nothing here can steer Firefox.
-const inFirefox = `import { play } from "./play.js";
+// firefoxScript exercises the program and posts the result to the test server, because chromedp cannot drive Firefox.
+const firefoxScript = `import { play } from "./play.js";
 const until = holds => new Promise(function look(done) { holds() ? done() : setTimeout(look, 20, done); });
 const report = text => fetch("/report", { method: "POST", body: text });
 addEventListener("error", ({ message }) => report(message));
@@ -24,24 +24,26 @@ try {
 	await play(document.querySelector("main"), { lang: "en" });
 	const canvas = document.querySelector("canvas"), pen = canvas.getContext("2d");
 	const gold = (red, at, all) => at %% 4 === 0 && red > 240 && all[at + 2] < 120;
-	await until(() => seen.includes("kill n5") && pen.getImageData(0, 0, canvas.width, canvas.height).data.some(gold));
+	await until(() => screenText.includes("kill n5") &&
+		pen.getImageData(0, 0, canvas.width, canvas.height).data.some(gold));
 	document.querySelector(".play-keys").dispatchEvent(new KeyboardEvent("keydown", { key: "x", bubbles: true }));
-	await until(() => seen.includes("Who takes over?"));
+	await until(() => screenText.includes("Who takes over?"));
 	report(await %s);
 } catch (error) {
 	report(error.message);
 }`
 
-// firefox shows that another browser paints the leader, hears a key, and comes to the same events.
-func firefox(t *testing.T, dir, program string) {
+// testFirefox checks that Firefox draws the leader, handles a key and produces the same events as the native build.
+func testFirefox(t *testing.T, dir, program string) {
 	args, files, want := determinism(t)
-	how, err := json.Marshal([]any{args, files})
+	params, err := json.Marshal([]any{args, files})
 	must(t, err)
-	h, reports := hosted(t, dir), make(chan string, 10)
-	h.text(alone+"try.js", "text/javascript", fmt.Sprintf(inFirefox, fmt.Sprintf(inWorker, how)))
-	h.text(alone+"seen.js", "text/javascript", readAlong)
-	h.text(alone+"try.html", "text/html", `<!doctype html><meta charset="utf-8"><body class="play-alone"><main></main>
-		<script src="seen.js"></script><script type="module" src="try.js"></script>`)
+	h, reports := newHost(t, dir), make(chan string, 10)
+	h.addFile(playPath+"try.js", "text/javascript", fmt.Sprintf(firefoxScript, fmt.Sprintf(workerScript, params)))
+	h.addFile(playPath+"observer.js", "text/javascript", observerScript)
+	h.addFile(playPath+"try.html", "text/html", `<!doctype html><meta charset="utf-8">
+		<body class="play-alone"><main></main>
+		<script src="observer.js"></script><script type="module" src="try.js"></script>`)
 	h.mux.HandleFunc("/report", func(_ http.ResponseWriter, r *http.Request) {
 		text, err := io.ReadAll(r.Body)
 		if err != nil {
@@ -49,8 +51,8 @@ func firefox(t *testing.T, dir, program string) {
 		}
 		reports <- string(text)
 	})
-	stop := startFirefox(t, program, h.URL+alone+"try.html")
-	limited, cancel := context.WithTimeout(t.Context(), patience/2)
+	stop := startFirefox(t, program, h.URL+playPath+"try.html")
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout/2)
 	defer cancel()
 	select {
 	case got := <-reports:
@@ -58,12 +60,12 @@ func firefox(t *testing.T, dir, program string) {
 			t.Errorf("want\n%s\ngot\n%s", want, got)
 		}
 		stop()
-	case <-limited.Done():
-		t.Errorf("Firefox has not come through:\n%s", stop())
+	case <-ctx.Done():
+		t.Errorf("timed out waiting for Firefox:\n%s", stop())
 	}
 }
 
-// loopbackOnly keeps Firefox from asking other hosts: all but loopback goes to a proxy that is not there.
+// loopbackOnly keeps Firefox from contacting other hosts, by sending all other traffic to a nonexistent proxy.
 const loopbackOnly = `user_pref("network.proxy.type", 1);
 user_pref("network.proxy.socks", "127.0.0.1");
 user_pref("network.proxy.socks_port", 1);
@@ -75,18 +77,19 @@ user_pref("network.connectivity-service.enabled", false);
 user_pref("datareporting.policy.dataSubmissionEnabled", false);
 `
 
-// startFirefox opens an address. stop ends the browser, and returns what it has printed.
+// startFirefox opens address in Firefox. The returned function kills the browser and returns its output.
 func startFirefox(t *testing.T, program, address string) (stop func() string) {
 	t.Helper()
 	profile := t.TempDir()
 	must(t, os.WriteFile(profile+"/user.js", []byte(loopbackOnly), 0o600))
-	var printed strings.Builder
+	var output strings.Builder
 	c := exec.Command(program, "--headless", "--no-remote", "--profile", profile, address)
-	c.Env, c.Stdout, c.Stderr = append(os.Environ(), "HOME="+profile, "TMPDIR="+profile), &printed, &printed
+	c.Env, c.Stdout, c.Stderr = append(os.Environ(), "HOME="+profile, "TMPDIR="+profile), &output, &output
 	must(t, c.Start())
 	return func() string {
 		must(t, c.Process.Kill())
-		_ = c.Wait() // it was killed; this waits for its helpers, too, which hold its output
-		return printed.String()
+		// The error only reports the kill. Wait also waits for child processes, which hold the output pipe.
+		_ = c.Wait()
+		return output.String()
 	}
 }

@@ -19,84 +19,85 @@ import (
 	"etcdscope/tui/web/engine"
 )
 
-// byLinks is what addresses open, and how they follow the user.
-func byLinks(browser context.Context, t *testing.T, dir string) {
-	t.Run("a step of a lesson, a reload, and back", func(t *testing.T) {
-		p := calm(browser, t, hosted(t, dir), home+"zh/#lesson=election/once")
-		p.arrives(alone + "?lang=zh#lesson=election/once")
-		p.plays("■■□□", "b", "■■■□", kb.Enter)
-		p.arrives(alone + "?lang=zh#lesson=election/tie")
+// testLinks checks what each kind of URL opens, and that the URL tracks the user's position.
+func testLinks(browser context.Context, t *testing.T, dir string) {
+	t.Run("lesson step, reload and back", func(t *testing.T) {
+		p := observeReducedMotion(browser, t, newHost(t, dir), sitePath+"zh/#lesson=election/once")
+		p.waitForURL(playPath + "?lang=zh#lesson=election/once")
+		p.play("■■□□", "b", "■■■□", kb.Enter)
+		p.waitForURL(playPath + "?lang=zh#lesson=election/tie")
 		reload(p)
-		p.plays("■■■□", "q")
-		p.arrives(home + "zh/")
-		p.text(`setTimeout(() => history.back()); ""`)
-		p.arrives(alone + "?lang=zh#lesson=election/tie")
-		p.sees("■■■□")
+		p.play("■■■□", "q")
+		p.waitForURL(sitePath + "zh/")
+		p.eval(`setTimeout(() => history.back()); ""`)
+		p.waitForURL(playPath + "?lang=zh#lesson=election/tie")
+		p.waitForText("■■■□")
 	})
 
-	t.Run("a question, and its cluster to play with", func(t *testing.T) {
-		p := calm(browser, t, hosted(t, dir), home+"#demo=two-leaders")
-		p.plays("Five members keep", "\r", "play with this cluster", "p", "The cluster is yours")
-		p.arrives(alone)
+	t.Run("demo, then free play", func(t *testing.T) {
+		p := observeReducedMotion(browser, t, newHost(t, dir), sitePath+"#demo=two-leaders")
+		p.play("Five members keep", "\r", "play with this cluster", "p", "The cluster is yours")
+		p.waitForURL(playPath)
 		reload(p)
-		p.sees("n1 and n5 both lead")
-		p.sees("x kill")
+		p.waitForText("n1 and n5 both lead")
+		p.waitForText("x kill")
 	})
 
-	t.Run("a code of the terminal", func(t *testing.T) {
-		h, code := hosted(t, dir), nativeCode(t)
-		p := calm(browser, t, h, home+"#"+code)
-		p.arrives(alone + "#" + code)
-		if p.sees("seat=ana"); p.link() != h.URL+home+"#"+code {
-			t.Error("y copies another moment than the one that was opened")
+	t.Run("native share code", func(t *testing.T) {
+		h, code := newHost(t, dir), nativeCode(t)
+		p := observeReducedMotion(browser, t, h, sitePath+"#"+code)
+		p.waitForURL(playPath + "#" + code)
+		if p.waitForText("seat=ana"); p.copyLink() != h.URL+sitePath+"#"+code {
+			t.Error("the copied link differs from the opened link")
 		}
 	})
 
-	t.Run("a code whose engine is gone", func(t *testing.T) {
-		p := watch(browser, t, hosted(t, dir), home+"#es3-AAAA", "404")
-		p.arrives(alone + "#es3-AAAA")
-		p.until(`document.querySelector(".play-failed")?.textContent.includes("needs version 3 ")`)
+	t.Run("share code of a removed engine", func(t *testing.T) {
+		p := observe(browser, t, newHost(t, dir), sitePath+"#es3-AAAA", "404")
+		p.waitForURL(playPath + "#es3-AAAA")
+		p.waitFor(`document.querySelector(".play-failed")?.textContent.includes("needs version 3 ")`)
 		p.click(".play-failed a")
-		p.arrives(home)
+		p.waitForURL(sitePath)
 	})
 
-	t.Run("codes of two engines", func(t *testing.T) { twoEngines(browser, t, dir) })
+	t.Run("share codes of two engines", func(t *testing.T) { testEngineUpgrade(browser, t, dir) })
 }
 
-// twoEngines publishes the next version over a site that a browser knows. Each code finds its engine, and a question
-// the newest.
-func twoEngines(browser context.Context, t *testing.T, first string) {
+// testEngineUpgrade publishes a later engine version to a site that the browser has cached. Each share code must open
+// in the engine that created it, and a demo in the newest.
+func testEngineUpgrade(browser context.Context, t *testing.T, first string) {
 	dir, old := t.TempDir(), "play-"+session.EngineVersion+"/"
 	must(t, os.CopyFS(dir, os.DirFS(first)))
 	must(t, engine.Keep(dir, session.EngineVersion))
-	h, code := hosted(t, dir), nativeCode(t)
-	p := calm(browser, t, h, home+"#"+code)
-	p.arrives(alone + "#" + code)
-	p.sees("seat=ana")
-	p.keptOffline()
+	h, code := newHost(t, dir), nativeCode(t)
+	p := observeReducedMotion(browser, t, h, sitePath+"#"+code)
+	p.waitForURL(playPath + "#" + code)
+	p.waitForText("seat=ana")
+	p.waitForOfflineCache()
 
 	next := publishNext(t, dir)
-	p.goes(h.URL + home + "#" + code)
-	p.arrives(home + old + "#" + code)
-	if p.sees("seat=ana"); p.link() != h.URL+home+"#"+code {
-		t.Error("the old engine shows another moment")
+	p.navigate(h.URL + sitePath + "#" + code)
+	p.waitForURL(sitePath + old + "#" + code)
+	if p.waitForText("seat=ana"); p.copyLink() != h.URL+sitePath+"#"+code {
+		t.Error("the old engine restored a different state")
 	}
 
-	p.goes(h.URL + home + old + "?lang=en#demo=two-leaders")
-	p.arrives(alone + "?lang=en#demo=two-leaders")
-	p.plays("Five members keep", "\r", "n1 and n5 both lead")
-	link := p.link()
-	if !strings.HasPrefix(link, h.URL+home+"#es"+next+"-") {
-		t.Fatalf("the newest engine makes the link %s", link)
+	p.navigate(h.URL + sitePath + old + "?lang=en#demo=two-leaders")
+	p.waitForURL(playPath + "?lang=en#demo=two-leaders")
+	p.play("Five members keep", "\r", "n1 and n5 both lead")
+	link := p.copyLink()
+	if !strings.HasPrefix(link, h.URL+sitePath+"#es"+next+"-") {
+		t.Fatalf("wrong version in the newest engine's link %s", link)
 	}
-	p.goes(link)
-	p.arrives(alone + link[strings.Index(link, "#"):])
-	if p.sees("n1 and n5 both lead"); p.link() != link {
-		t.Error("the new engine shows another moment")
+	p.navigate(link)
+	p.waitForURL(playPath + link[strings.Index(link, "#"):])
+	if p.waitForText("n1 and n5 both lead"); p.copyLink() != link {
+		t.Error("the new engine restored a different state")
 	}
 }
 
-// publishNext builds the program as a later version, which refuses the codes of this one, and returns its number.
+// publishNext builds the program with a later EngineVersion, which rejects the current share codes, and returns that
+// version.
 func publishNext(t *testing.T, dir string) string {
 	t.Helper()
 	now, err := strconv.Atoi(session.EngineVersion)
@@ -124,7 +125,7 @@ func publishNext(t *testing.T, dir string) string {
 	return next
 }
 
-// nativeCode is a moment that no browser has made.
+// nativeCode returns a share code created by the native build.
 func nativeCode(t *testing.T) string {
 	t.Helper()
 	s, err := session.New(config.Config{Seed: 11, Nodes: 3}, session.Options{Dir: t.TempDir()})
@@ -139,19 +140,20 @@ func nativeCode(t *testing.T) string {
 	return code
 }
 
-// link is what y copies. A code holds the hash of all events, so the same link is the same moment.
-func (p *page) link() string {
+// copyLink presses y and returns the copied link. A share code includes the hash of all events, so equal links imply
+// equal states.
+func (p *page) copyLink() string {
 	p.t.Helper()
-	p.text(`window.copied = ""; navigator.clipboard.writeText = async text => copied = text; ""`)
+	p.eval(`window.copied = ""; navigator.clipboard.writeText = async text => copied = text; ""`)
 	p.press("y")
-	p.until("copied")
+	p.waitFor("copied")
 	p.press(kb.Escape)
-	return p.text("copied")
+	return p.eval("copied")
 }
 
-// goes follows a link from somewhere else.
-func (p *page) goes(address string) {
+// navigate opens address as if by a link on another site.
+func (p *page) navigate(address string) {
 	p.t.Helper()
 	must(p.t, chromedp.Do(p.tab, chromedp.Navigate("about:blank")))
-	p.text(fmt.Sprintf(`setTimeout(() => location.assign(%q)); ""`, address))
+	p.eval(fmt.Sprintf(`setTimeout(() => location.assign(%q)); ""`, address))
 }

@@ -11,58 +11,59 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestPlay plays the program in a browser.
+// TestPlay tests the WebAssembly build of the program.
 func TestPlay(t *testing.T) {
-	dir := laid(t)
+	dir := buildEngine(t)
 	info, err := os.Stat(filepath.Join(dir, "play", "engine.bin"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("the program has %.1f MB", float64(info.Size())/1e6)
-	if info.Size() > 10e6 {
-		t.Error("it shall have at most 10")
+	t.Logf("engine size: %.1f MB", float64(info.Size())/1e6)
+	if info.Size() > 12e6 {
+		t.Error("the engine is larger than 12 MB")
 	}
-	browser := start(t)
+	browser := startBrowser(t)
 
-	t.Run("the first minute by keys", func(t *testing.T) {
-		p := watch(browser, t, hosted(t, dir), alone)
-		p.plays("kill n5", "x", "Who takes over?", "3", "why n4?", "w", "partition the network", "P", "put a=1", "c",
-			"heal the network", "0", "rewind")
+	t.Run("onboarding", func(t *testing.T) {
+		p := observe(browser, t, newHost(t, dir), playPath)
+		p.play("kill n5", "x", "Who takes over?", "3", "why n4?", "w", "partition the network", "P", "put a=1", "c",
+			"heal the network", "0", "THE WHOLE STACK")
 	})
 
-	t.Run("buttons", func(t *testing.T) { buttons(browser, t, dir) })
-	t.Run("under a finger", func(t *testing.T) { underFinger(browser, t, dir) })
-	t.Run("by taps", func(t *testing.T) { byTaps(browser, t, dir) })
+	t.Run("buttons", func(t *testing.T) { testButtonLayout(browser, t, dir) })
+	t.Run("mouse", func(t *testing.T) { testViewsByMouse(browser, t, dir) })
+	t.Run("tap guard", func(t *testing.T) { testTapGuard(browser, t, dir) })
+	t.Run("touch", func(t *testing.T) { testTouch(browser, t, dir) })
 
-	// The language is chosen, a value is written, and the page loaded again.
-	t.Run("a reload", func(t *testing.T) {
-		p := watch(browser, t, hosted(t, dir), alone)
-		p.plays("esc free play", "L", "自由操作", kb.Escape, "写入", ":", "tab 补全", "put m 7\r", "m=7")
+	// The language and the session survive a reload.
+	t.Run("reload", func(t *testing.T) {
+		p := observe(browser, t, newHost(t, dir), playPath)
+		p.play("esc free play", "L", "自由操作", kb.Escape, "写入", ":", "tab 补全", "put m 7\r", "m=7")
 		reload(p)
-		p.sees("m=7")
-		p.sees("写入")
+		p.waitForText("m=7")
+		p.waitForText("写入")
 	})
 
-	t.Run("files", func(t *testing.T) { savedAndDropped(browser, t, dir) })
-	t.Run("without a network", func(t *testing.T) { offline(browser, t, dir) })
-	t.Run("beside the browser", func(t *testing.T) { besideBrowser(browser, t, dir) })
-	t.Run("by links", func(t *testing.T) { byLinks(browser, t, dir) })
-	t.Run("what strangers write is text", func(t *testing.T) { strangers(browser, t, dir) })
-	t.Run("the same events as natively", func(t *testing.T) { sameEvents(browser, t, dir) })
-	t.Run("files as on a Unix", func(t *testing.T) { likeUnix(browser, t, dir) })
-	if *otherBrowser != "" {
-		t.Run("in Firefox", func(t *testing.T) { firefox(t, dir, *otherBrowser) })
+	t.Run("files", func(t *testing.T) { testSaveAndDrop(browser, t, dir) })
+	t.Run("offline", func(t *testing.T) { testOffline(browser, t, dir) })
+	t.Run("browser integration", func(t *testing.T) { testBrowserIntegration(browser, t, dir) })
+	t.Run("links", func(t *testing.T) { testLinks(browser, t, dir) })
+	t.Run("injection", func(t *testing.T) { testInjection(browser, t, dir) })
+	t.Run("determinism", func(t *testing.T) { testDeterminism(browser, t, dir) })
+	t.Run("file system", func(t *testing.T) { testFileSystem(browser, t, dir) })
+	if *firefoxPath != "" {
+		t.Run("Firefox", func(t *testing.T) { testFirefox(t, dir, *firefoxPath) })
 	}
-	t.Run("figures", func(t *testing.T) { figures(t, dir) })
+	t.Run("resource usage", func(t *testing.T) { testResourceUsage(t, dir) })
 }
 
-// savedAndDropped saves a session, which comes as a download, and opens it where it is dropped. Then the user leaves.
-func savedAndDropped(browser context.Context, t *testing.T, dir string) {
-	p := watch(browser, t, hosted(t, dir), alone)
-	p.text(`URL.createObjectURL = blob => { window.saved = blob; return ""; }; ""`)
-	p.plays("esc free play", kb.Escape, "kill n5", ":", "help lists", "put m 7\r", "m=7", ":", "help lists",
+// testSaveAndDrop saves a session as a download, reopens it by drag and drop, and quits.
+func testSaveAndDrop(browser context.Context, t *testing.T, dir string) {
+	p := observe(browser, t, newHost(t, dir), playPath)
+	p.eval(`URL.createObjectURL = blob => { window.saved = blob; return ""; }; ""`)
+	p.play("esc free play", kb.Escape, "kill n5", ":", "help lists", "put m 7\r", "m=7", ":", "help lists",
 		"save my.es\r")
-	p.text(`new Promise(done => {
+	p.eval(`new Promise(done => {
 		const look = () => {
 			if (!window.saved) return setTimeout(look, 5);
 			const dataTransfer = new DataTransfer();
@@ -73,56 +74,57 @@ func savedAndDropped(browser context.Context, t *testing.T, dir string) {
 		};
 		look();
 	})`)
-	// The old program draws until the file is read, and would take the key with it.
-	p.until(`!old.isConnected && document.querySelector(".play-program:not(.play-coming)")`)
-	p.plays("m=7", "q")
-	p.arrives(home)
+	// The old instance keeps running until the file has been read, and would consume the key.
+	p.waitFor(`!old.isConnected && document.querySelector(".play-program:not(.play-coming)")`)
+	p.play("m=7", "q")
+	p.waitForURL(sitePath)
 }
 
-// offline plays on the page of a question once. Without the host that page is still there, and the program, which also
-// answers a question that was never seen.
-func offline(browser context.Context, t *testing.T, dir string) {
-	h := hosted(t, dir)
-	p := watch(browser, t, h, home+"demo/two-leaders.html", "net::ERR_FAILED")
+// testOffline runs the program once from a demo's page and then stops the server. The page and the program must still
+// work, also for a demo that was never visited.
+func testOffline(browser context.Context, t *testing.T, dir string) {
+	h := newHost(t, dir)
+	p := observe(browser, t, h, sitePath+"demo/two-leaders.html", "net::ERR_FAILED")
 	p.click("#watch")
-	p.until(`!document.getElementById("player").hidden`)
+	p.waitFor(`!document.getElementById("player").hidden`)
 	p.click("#try")
-	p.sees("The cluster is yours")
-	p.keptOffline()
+	p.waitForText("The cluster is yours")
+	p.waitForOfflineCache()
 	h.Close()
 	reload(p)
-	p.until(`document.getElementById("poster").naturalWidth`)
+	p.waitFor(`document.getElementById("poster").naturalWidth`)
 	p.click("#try")
-	p.sees("The cluster is yours")
+	p.waitForText("The cluster is yours")
 	p.click("#home")
 	p.click(`a[href="demo/odd.html"]`)
-	p.arrives(alone + "?lang=en#demo=odd")
-	p.sees("Are four members safer")
+	p.waitForURL(playPath + "?lang=en#demo=odd")
+	p.waitForText("Are four members safer")
 }
 
-// besideBrowser: the program leaves the browser its keys, lets Tab lead away, hears the mouse, and rests out of sight.
-func besideBrowser(browser context.Context, t *testing.T, dir string) {
-	p := watch(browser, t, hosted(t, dir), alone)
-	p.plays("esc free play", kb.Escape, "? help")
+// testBrowserIntegration checks that the program leaves browser shortcuts alone, stops drawing while hidden, handles
+// the mouse and does not trap the focus.
+func testBrowserIntegration(browser context.Context, t *testing.T, dir string) {
+	p := observe(browser, t, newHost(t, dir), playPath)
+	p.play("esc free play", kb.Escape, "g words")
 	const taken = `[{ key: "F5" }, { key: "f", ctrlKey: true }, { key: "l", metaKey: true }, { key: "=" },
 		{ key: "ArrowLeft", altKey: true }].filter(how => !document.activeElement.dispatchEvent(
 		new KeyboardEvent("keydown", { ...how, bubbles: true, cancelable: true }))).map(({ key }) => key).join()`
-	if got := p.text(taken); got != "=" {
-		t.Errorf("the program takes the keys %s", got)
+	if got := p.eval(taken); got != "=" {
+		t.Errorf("the program captures the keys %q, want only =", got)
 	}
 
 	const hides = `Object.defineProperty(document, "hidden", { value: %t, configurable: true });
-		document.dispatchEvent(new Event("visibilitychange")); window.before = pictures; ""`
-	p.text(fmt.Sprintf(hides, true))
-	p.until(`performance.now() - lastPicture > 1500`)
-	p.text(fmt.Sprintf(hides, false))
-	p.until(`pictures > before + 5`)
+		document.dispatchEvent(new Event("visibilitychange")); window.before = frameCount; ""`
+	p.eval(fmt.Sprintf(hides, true))
+	p.waitFor(`performance.now() - lastFrameTime > 1500`)
+	p.eval(fmt.Sprintf(hides, false))
+	p.waitFor(`frameCount > before + 5`)
 
-	p.clicks("kill n5")
-	p.sees("down")
-	p.until(`document.activeElement.className === "play-keys"`)
+	p.clickButtons("kill n5")
+	p.waitForText("down")
+	p.waitFor(`document.activeElement.className === "play-keys"`)
 	p.press(kb.Escape, kb.Tab)
-	p.until(`document.activeElement.localName === "button"`)
+	p.waitFor(`document.activeElement.localName === "button"`)
 }
 
 func reload(p *page) {

@@ -11,8 +11,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// program stands for the one that pages start: it says what it was asked for, and ends when its button is pressed.
-const program = `export async function play(stage, { open, lang }) {
+// fakeProgram replaces play.js. It shows its arguments on a button, and exits when the button is clicked.
+const fakeProgram = `export async function play(stage, { open, lang }) {
 	const button = document.createElement("button");
 	button.textContent = open + " " + lang;
 	button.onclick = () => {
@@ -22,23 +22,23 @@ const program = `export async function play(stage, { open, lang }) {
 	stage.append(button);
 }`
 
-// blog is a page of somebody else, higher than the window, with one of ours in it.
+// blog is a third-party page, taller than the window, that embeds one of our pages.
 const blog = `<!doctype html><title>blog</title><link rel="icon" href="data:,"><body style="height: 5000px">
 	<iframe src="/zh/demo/odd.html" width="640" height="500"></iframe>`
 
 const empty = `<!doctype html><title>empty</title><link rel="icon" href="data:,"><p>Two words.`
 
-// serve shows the site, and returns its address.
-func serve(t *testing.T) string {
+// serveSite serves the site with fakeProgram and returns its URL.
+func serveSite(t *testing.T) string {
 	t.Helper()
-	all, err := pages()
+	all, err := sitePages()
 	if err != nil {
 		t.Fatal(err)
 	}
 	mux := http.NewServeMux()
 	mux.Handle("/", all)
 	for path, file := range map[string][2]string{
-		"/play/play.js": {"text/javascript", program}, "/blog": {"text/html", blog}, "/empty": {"text/html", empty},
+		"/play/play.js": {"text/javascript", fakeProgram}, "/blog": {"text/html", blog}, "/empty": {"text/html", empty},
 	} {
 		mux.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", file[0])
@@ -52,46 +52,48 @@ func serve(t *testing.T) string {
 	return server.URL
 }
 
-// TestPaints: what is read comes at once. A machine that does much else is late with any page, so one of two words says
-// how late; and it is asked again.
-func TestPaints(t *testing.T) {
-	address := serve(t)
-	p := visit(start(t), t, address+"/empty", address)
+// TestFirstPaint checks that a demo's page is painted almost as soon as a trivial page. The comparison and the retries
+// compensate for the machine's load.
+func TestFirstPaint(t *testing.T) {
+	address := serveSite(t)
+	p := visit(startBrowser(t), t, address+"/empty", address)
 	painted := func(page string) float64 {
 		const after = `new Promise(done => new PerformanceObserver(list => done("" + list.getEntries()[0].startTime))
 			.observe({ type: "paint", buffered: true }))`
 		if err := chromedp.Do(p.tab, chromedp.Navigate(address+page)); err != nil {
 			t.Fatal(err)
 		}
-		took, err := strconv.ParseFloat(p.text(after), 64)
+		took, err := strconv.ParseFloat(p.eval(after), 64)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return took
 	}
 	for range 10 {
-		empty, question := painted("/empty"), painted("/demo/odd.html")
-		if t.Logf("a question is seen after %.0f ms, two words after %.0f", question, empty); question-empty < 500 {
+		empty, demo := painted("/empty"), painted("/demo/odd.html")
+		t.Logf("first paint: %.0f ms for a demo, %.0f ms for a trivial page", demo, empty)
+		if demo-empty < 500 {
 			return
 		}
 	}
-	t.Error("that is too late")
+	t.Error("the demo was always painted at least 500 ms later than the trivial page")
 }
 
 func TestSite(t *testing.T) {
-	address := serve(t)
-	open := func(t *testing.T, path string) *page { return visit(start(t), t, address+path, address) }
-	t.Run("shows the film", func(t *testing.T) {
+	address := serveSite(t)
+	open := func(t *testing.T, path string) *page { return visit(startBrowser(t), t, address+path, address) }
+	t.Run("plays the recording", func(t *testing.T) {
 		p := open(t, "/demo/odd.html")
 		p.click("#watch")
 		const plays = `new Promise(done => {
-			const look = () => document.getElementById("caption").textContent ? done("yes") : requestAnimationFrame(look);
+			const look = () => document.getElementById("caption").textContent ?
+				done("yes") : requestAnimationFrame(look);
 			look();
 		})`
-		if p.text(plays) != "yes" {
-			t.Error("nothing is told")
+		if p.eval(plays) != "yes" {
+			t.Error("no caption appeared")
 		}
-		p.until(`document.getElementById("play").textContent === "Watch again"`)
+		p.waitFor(`document.getElementById("play").textContent === "Watch again"`)
 	})
 
 	t.Run("starts the program and comes back", func(t *testing.T) {
@@ -99,11 +101,11 @@ func TestSite(t *testing.T) {
 		const seen = `["film", "stage"].filter(id => document.getElementById(id).checkVisibility()).join()`
 		p.click("#try")
 		p.click("#stage button")
-		if got := p.text(seen); got != "film" {
-			t.Errorf("after the program there is %q", got)
+		if got := p.eval(seen); got != "film" {
+			t.Errorf("visible after the program exits: %q, want the recording", got)
 		}
 		p.click("#try")
-		got := p.text(`new Promise(done => {
+		got := p.eval(`new Promise(done => {
 			const end = Date.now() + 60000, look = () => {
 				const now = document.querySelector("#stage button")?.textContent + " " + ` + seen + `;
 				now.endsWith(" stage") || Date.now() > end ? done(now) : requestAnimationFrame(look);
@@ -111,31 +113,31 @@ func TestSite(t *testing.T) {
 			look();
 		})`)
 		if got != "lesson=election zh stage" {
-			t.Errorf("the program is %q", got)
+			t.Errorf("program arguments and visible element: %q", got)
 		}
 	})
 
-	t.Run("finds questions", func(t *testing.T) {
+	t.Run("search", func(t *testing.T) {
 		p := open(t, "/")
 		p.click("#find")
 		p.press("Figure raft")
 		const found = `[...document.querySelectorAll("main li a")]
 			.filter(a => a.checkVisibility()).map(a => a.textContent).join()`
-		if got, want := p.text(found), "Figure 7 of the Raft paper: who can win?"; got != want {
+		if got, want := p.eval(found), "Figure 7 of the Raft paper: who can win?"; got != want {
 			t.Errorf("found %q, want %q", got, want)
 		}
 	})
 }
 
-// TestFrame: whoever reads a blog scrolls past our page, also when the mouse is over it.
-func TestFrame(t *testing.T) {
-	address := serve(t)
-	p := visit(start(t), t, address+"/blog", address)
+// TestEmbeddedPageScroll checks that the wheel scrolls the embedding page, even with the pointer over our iframe.
+func TestEmbeddedPageScroll(t *testing.T) {
+	address := serveSite(t)
+	p := visit(startBrowser(t), t, address+"/blog", address)
 	const ready = `new Promise(done => {
 		const look = () => frames[0].document.documentElement.className ? done("") : requestAnimationFrame(look);
 		look();
 	})`
-	p.text(ready)
+	p.eval(ready)
 	wheel := func(e *input.DispatchMouseEventParams) { e.DeltaX, e.DeltaY = 1, 300 }
 	over := chromedp.MouseEvent(input.DispatchMouseEventTypeMouseWheel, 200, 200, wheel)
 	if err := chromedp.Do(p.tab, over); err != nil {
@@ -145,7 +147,7 @@ func TestFrame(t *testing.T) {
 		const look = () => scrollY >= 300 ? done("" + frames[0].scrollY) : requestAnimationFrame(look);
 		look();
 	})`
-	if got := p.text(scrolled); got != "0" {
-		t.Errorf("our page scrolls by %s", got)
+	if got := p.eval(scrolled); got != "0" {
+		t.Errorf("the embedded page scrolled by %s pixels", got)
 	}
 }

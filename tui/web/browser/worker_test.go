@@ -16,43 +16,43 @@ import (
 	"testing"
 )
 
-// natively is what the script of .ci/run prints outside a browser.
-var natively = sync.OnceValues(func() ([]byte, error) {
-	native := exec.Command("go", "run", "./cmd/etcdscope", "run", script, "--events", "none")
+// nativeOutput returns the output of determinismScript in the native build.
+var nativeOutput = sync.OnceValues(func() ([]byte, error) {
+	native := exec.Command("go", "run", "./cmd/etcdscope", "run", determinismScript, "--events", "none")
 	native.Dir = root
 	return native.Output()
 })
 
-const script = ".ci/determinism.script"
+const determinismScript = ".ci/determinism.script"
 
-// determinism is the command line for that script, its file, and how its output ends.
+// determinism returns the arguments and files that run determinismScript, and the expected end of the output.
 func determinism(t *testing.T) (args []string, files map[string]string, want string) {
 	t.Helper()
-	printed, err := natively()
+	output, err := nativeOutput()
 	must(t, err)
-	text, err := os.ReadFile(filepath.Join(root, script))
+	text, err := os.ReadFile(filepath.Join(root, determinismScript))
 	must(t, err)
 	args = []string{"run", "run.script", "--events", "none"}
-	return args, map[string]string{"run.script": string(text)}, string(printed) + "exit code 0"
+	return args, map[string]string{"run.script": string(text)}, string(output) + "exit code 0"
 }
 
-func sameEvents(browser context.Context, t *testing.T, dir string) {
+func testDeterminism(browser context.Context, t *testing.T, dir string) {
 	args, files, want := determinism(t)
-	h := hosted(t, dir)
-	if got := visit(browser, t, h.URL+"/empty", h.URL).runs(args, files); !strings.HasSuffix(got, want) {
+	h := newHost(t, dir)
+	if got := visit(browser, t, h.URL+"/empty", h.URL).runInWorker(args, files); !strings.HasSuffix(got, want) {
 		t.Errorf("want\n%s\ngot\n%s", want, got)
 	}
 }
 
-// Go's own tests of files hold ours to what a Unix does. Links are left out, which the program does not make, and tests
-// that look for a certain system.
+// The tests of package os check that the in-memory file system behaves like Unix. Tests of links, which the program
+// never creates, and tests specific to one operating system are skipped.
 const (
-	fileTests = "^Test(Append|Chmod|Chtimes|Closed|CopyFS|CreateTemp|Dir|Double|FTruncate|File|Fstat|Lstat|Mkdir|Open|" +
-		"Read|Remove|Rename|SameFile|Seek|Stat|Truncate|Write)"
-	unlikeOurs = "DevNull|DirFS(Lstat|WalkDir)|InRoot|ReadLink|OneAtATime|Omit|StatError|Sticky|ymlink"
+	fileTests = "^Test(Append|Chmod|Chtimes|Closed|CopyFS|CreateTemp|Dir|Double|FTruncate|File|Fstat|Lstat|Mkdir|" +
+		"Open|Read|Remove|Rename|SameFile|Seek|Stat|Truncate|Write)"
+	skippedFileTests = "DevNull|DirFS(Lstat|WalkDir)|InRoot|ReadLink|OneAtATime|Omit|StatError|Sticky|ymlink"
 )
 
-func likeUnix(browser context.Context, t *testing.T, dir string) {
+func testFileSystem(browser context.Context, t *testing.T, dir string) {
 	tests := filepath.Join(t.TempDir(), "os.wasm")
 	build := exec.Command("go", "test", "-c", "-o", tests, "os")
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
@@ -76,18 +76,20 @@ func likeUnix(browser context.Context, t *testing.T, dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := hosted(t, dir)
-	tests = packed(t, tests)
-	h.mux.HandleFunc(alone+"engine.bin", func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, tests) })
+	h := newHost(t, dir)
+	tests = gzipFile(t, tests)
+	h.mux.HandleFunc(playPath+"engine.bin", func(w http.ResponseWriter, r *http.Request) {
+		http.ServeFile(w, r, tests)
+	})
 	p := visit(browser, t, h.URL+"/empty", h.URL)
-	args := []string{"-test.short", "-test.run=" + fileTests, "-test.skip=" + unlikeOurs}
-	if got := p.runs(args, files); got != "PASS\nexit code 0" {
+	args := []string{"-test.short", "-test.run=" + fileTests, "-test.skip=" + skippedFileTests}
+	if got := p.runInWorker(args, files); got != "PASS\nexit code 0" {
 		t.Error(got)
 	}
 }
 
-// packed is a file as worker.js wants it.
-func packed(t *testing.T, file string) string {
+// gzipFile compresses file, as worker.js expects, and returns the name of the result.
+func gzipFile(t *testing.T, file string) string {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -105,19 +107,19 @@ func packed(t *testing.T, file string) string {
 	return out.Name()
 }
 
-// runs carries out a command line beside some files, and returns what is printed.
-func (p *page) runs(args []string, files map[string]string) string {
+// runInWorker runs the program with the given arguments and files, and returns its output and exit code.
+func (p *page) runInWorker(args []string, files map[string]string) string {
 	p.t.Helper()
-	how, err := json.Marshal([]any{args, files})
+	params, err := json.Marshal([]any{args, files})
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	return p.text(fmt.Sprintf(inWorker, how))
+	return p.eval(fmt.Sprintf(workerScript, params))
 }
 
-// inWorker promises what runs returns.
-const inWorker = `new Promise(done => {
-		const [args, files] = %s, worker = new Worker("` + alone + `worker.js", { type: "module" });
+// workerScript implements runInWorker. It evaluates to a promise.
+const workerScript = `new Promise(done => {
+		const [args, files] = %s, worker = new Worker("` + playPath + `worker.js", { type: "module" });
 		let printed = "";
 		const hear = {
 			printed(text) { printed += new TextDecoder().decode(text); },
