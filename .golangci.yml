@@ -199,6 +199,7 @@ linters:
       # External clients use the wall clock. Their tests run under synctest, where sleeping advances time.
       - {path: "^(cluster/grpcserver|scopetest)/", linters: [forbidigo], text: "time is virtual"}
       - {path: "^cmd/", linters: [forbidigo], text: "time is virtual|the environment must not|only cmd prints"}
+      - {path: "^tui/web/engine/", linters: [forbidigo], text: "the environment must not"} # runs the go command
       - {path: "^(cmd/etcdscope/cert|cluster/grpcserver/call).go$", linters: [forbidigo], text: "randomness must derive"} # secrets
       - {path: "(^|/)ratio/main.go$", linters: [forbidigo], text: "the environment must not|only cmd prints"} # a command in cluster/interop
       - {path: "(^|/)suites/(etcd|standin)/", linters: [forbidigo]} # stand-ins for the etcd binary

@@ -238,7 +238,7 @@ func words(m *App) string {
 	for _, l := range p.Lines {
 		say(strings.TrimLeft(string(l.Kind)+": ", ": "), strings.TrimSpace(l.Mark+" "+l.Text))
 	}
-	var folded []string
+	var folded, tabs []string
 	for _, c := range p.Choices {
 		mark := "  "
 		if c.Main {
@@ -246,6 +246,13 @@ func words(m *App) string {
 		}
 		if c.Place == screentext.Folded {
 			folded = append(folded, c.Text)
+			continue
+		}
+		if c.Place == screentext.Tab {
+			if c.Current {
+				c.Text = "(" + c.Text + ")"
+			}
+			tabs = append(tabs, c.Text)
 			continue
 		}
 		if c.Disabled {
@@ -256,6 +263,7 @@ func words(m *App) string {
 		}
 		say(mark, strings.TrimSpace(fmt.Sprintf("[%s] %s  %s", c.Key, c.Text, c.Note)))
 	}
+	say("  tabs: ", strings.Join(tabs, " "))
 	if p.FoldLabels != nil {
 		say("  "+p.FoldLabels.Open+" ", strings.Join(folded, ", "))
 	}

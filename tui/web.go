@@ -93,6 +93,7 @@ func (w *webController) buttonState() *buttons.State {
 		Running: a.clock.animating(), Bookings: w.booking(),
 		Selected: memberName(selected), Down: selected != raft.None && !f.view().Members[selected-1].Up,
 		Write: f.putLabel(), Read: w.read, PowerOff: w.powerOff, DemoAction: w.demoAction(),
+		Tabs: w.tabs(), Inspecting: a.twin.focusedPanel().Inspecting(), Inspect: a.display.toggleInspector,
 		Key: func(name string) screentext.KeyHint { return keyBar{a}.offer(a.keys.named(name)) },
 	}
 	if !a.driver.active() { // open the menu directly, since esc would first clear the selection
@@ -107,6 +108,18 @@ func (w *webController) buttonState() *buttons.State {
 		b.Leave = a.display.toggleMember
 	}
 	return b
+}
+
+// tabs returns a button for each view.
+func (w *webController) tabs() (all []screentext.Choice) {
+	d := &w.app.display
+	for _, name := range d.main.Names() {
+		all = append(all, screentext.Choice{
+			Text: w.app.look.t("view." + name + ".tab"), Place: screentext.Tab, Current: name == d.main.Current(),
+			Do: func() { d.show(name) },
+		})
+	}
+	return all
 }
 
 // read issues a get for the most recently written key.

@@ -87,7 +87,7 @@ func (w *webController) playPage() (p screentext.Page) {
 			lines = inspector.Describe(&focused.in.Input)
 		}
 		for _, line := range lines {
-			p.Lines = append(p.Lines, screentext.Line{Text: line})
+			p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Detail, Text: line})
 		}
 	}
 	if text := a.deviation(math.MaxInt16); text != "" { // the frame may show only an abbreviation

@@ -108,6 +108,8 @@ func (terminal) run(o tui.Options) error {
 			o.Loop.Resize(v[0].Int(), v[1].Int())
 		case "click":
 			o.Loop.Click(v[0].Int(), v[1].Int())
+		case "drag":
+			o.Loop.Drag(v[0].Int())
 		case "choose":
 			o.Loop.Choose(v[0].Int(), v[1].String())
 		case "words":

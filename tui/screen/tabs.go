@@ -29,6 +29,8 @@ func (s *Screen) drawTabs(f *frame.Frame, r frame.Rect, in *Input) {
 			style = c.Follower.Solid
 		case s.showsTwo(r.W, in) && (i == 0 || i == s.second):
 			style = c.Follower.Soft
+		case in.ExternalText: // the page has tabs that are large enough for a finger
+			continue
 		case r.W < narrowWidth:
 			label = " " + string([]rune(label)[1]) + " "
 		}

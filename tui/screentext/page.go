@@ -36,6 +36,7 @@ type Choice struct {
 	Place    Place  `json:"place,omitempty"`
 	Group    string `json:"group,omitempty"` // heading of the fixed group that it belongs to
 	Disabled bool   `json:"off,omitempty"`   // whether it is disabled and only explains why
+	Current  bool   `json:"on,omitempty"`    // whether its view, or the inspector, is displayed
 	File     bool   `json:"file,omitempty"`  // whether the frontend should open a file picker
 
 	Do func() `json:"-"` // if nil, Key is pressed instead
@@ -48,6 +49,8 @@ type Place string
 const (
 	Folded Place = "folded" // hidden until the More button is pressed
 	Back   Place = "back"   // always visible; returns to the main view
+	Tab    Place = "tab"    // in the row of views, which only small screens show
+	Tool   Place = "tool"   // in the row that operates the current view, which only small screens show
 	Drawn  Place = "drawn"  // in a list that the frame also draws, unless the frontend renders the text
 )
 
@@ -105,6 +108,7 @@ const (
 	Good     Kind = "good"
 	Bad      Kind = "bad"
 	Warning  Kind = "warn"
+	Detail   Kind = "detail" // describes the view or the selection; the web page puts it below the buttons
 )
 
 // Style returns the terminal style for lines of kind k.

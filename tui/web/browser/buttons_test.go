@@ -49,10 +49,15 @@ func testButtonLayout(browser context.Context, t *testing.T, dir string) {
 				}
 			}
 			p.clickButtons("more …", "look inside")
-			if p.findButton("back to the cluster"); size[0] > 600 && p.eval(misplacedScript) != "" {
+			back := "back to the cluster"
+			if size[0] <= 600 {
+				back = "cluster" // a tab
+			}
+			p.waitForText("treeIndex")
+			if p.findButton(back); size[0] > 600 && p.eval(misplacedScript) != "" {
 				t.Error("misplaced buttons in the member view:", p.eval(misplacedScript))
 			}
-			p.clickButtons("back to the cluster")
+			p.clickButtons(back)
 			p.waitFor(`!document.querySelector(".play-back button")`)
 			if misplaced := p.eval(misplacedScript); misplaced != "" {
 				t.Error("misplaced buttons:", misplaced)

@@ -27,7 +27,7 @@ func TestPlay(t *testing.T) {
 	t.Run("onboarding", func(t *testing.T) {
 		p := observe(browser, t, newHost(t, dir), playPath)
 		p.play("kill n5", "x", "Who takes over?", "3", "why n4?", "w", "partition the network", "P", "put a=1", "c",
-			"heal the network", "0", "THE WHOLE STACK")
+			"heal the network", "0", "rewind")
 	})
 
 	t.Run("buttons", func(t *testing.T) { testButtonLayout(browser, t, dir) })
@@ -105,7 +105,7 @@ func testOffline(browser context.Context, t *testing.T, dir string) {
 // the mouse and does not trap the focus.
 func testBrowserIntegration(browser context.Context, t *testing.T, dir string) {
 	p := observe(browser, t, newHost(t, dir), playPath)
-	p.play("esc free play", kb.Escape, "g words")
+	p.play("esc free play", kb.Escape, "? help")
 	const taken = `[{ key: "F5" }, { key: "f", ctrlKey: true }, { key: "l", metaKey: true }, { key: "=" },
 		{ key: "ArrowLeft", altKey: true }].filter(how => !document.activeElement.dispatchEvent(
 		new KeyboardEvent("keydown", { ...how, bubbles: true, cancelable: true }))).map(({ key }) => key).join()`

@@ -91,8 +91,7 @@ const tooSmallScript = `[...document.querySelectorAll(".play-says *")].filter(e 
 func testTouch(browser context.Context, t *testing.T, dir string) {
 	t.Run("onboarding", func(t *testing.T) {
 		p := openOnPhone(browser, t, dir, playPath)
-		p.tapButtons("kill n5", "n3", "why n4?", "partition the network", "put a=1 at n4", "heal the network")
-		p.waitForText("THE WHOLE STACK")
+		p.tapButtons("kill n5", "n3", "why n4?", "partition the network", "put a=1 at n4", "heal the network", "rewind")
 	})
 
 	// Tapping through a lesson must produce the same session as the keys do in a terminal.

@@ -22,7 +22,8 @@ func testViewsByTouch(browser context.Context, t *testing.T, dir string) {
 	p.waitForText("a=1")
 	p.tapButtons("pause", "more …", "inspect")
 	p.waitForText("currentTerm")
-	p.tapButtons("close the inspector")
+	p.tapButtons("inspect")
+	p.waitFor(`!screenText.includes("currentTerm")`)
 	for _, v := range viewTexts {
 		p.tapButtons(v.tab)
 		p.waitFor(fmt.Sprintf(`document.querySelector(".play-tabs [aria-current]").textContent === %q`, v.tab))
@@ -35,9 +36,8 @@ func testViewsByTouch(browser context.Context, t *testing.T, dir string) {
 		}
 	}
 	p.tapButtons("clients", "↑", "inspect")
-	p.waitFor(`document.querySelector(".play-text").textContent.includes("a=1")`)
-	p.tapButtons("close the inspector", "back to the cluster")
-	p.waitFor(`!document.querySelector(".play-back button")`)
+	p.waitFor(`document.querySelector(".play-tools [aria-current]") &&
+		document.querySelector(".play-details").textContent.includes("a=1")`)
 }
 
 // testViewsByMouse checks that the tabs on the canvas can be clicked and that the timeline can be dragged.

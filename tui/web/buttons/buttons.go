@@ -31,6 +31,10 @@ type State struct {
 	DemoAction *screentext.Choice                   // the previous demo's action if no other button has it, or nil
 	Menu       func()                               // opens the menu; if nil, the menu key is used
 	Leave      func()                               // returns to the main view; nil if that is displayed
+
+	Tabs       []screentext.Choice // one per view
+	Inspecting bool                // whether the inspector is open
+	Inspect    func()              // opens or closes the inspector
 }
 
 // AddTo adds the buttons for s to p.
@@ -39,6 +43,9 @@ func (s *State) AddTo(p *screentext.Page) {
 		p.AddChoices(s.freePlayButtons()...)
 	}
 	for _, o := range s.KeyHints {
+		if o.Name == "" && o.Key == "enter" { // the inspector has its own button
+			continue
+		}
 		if o.Disabled || !screentext.IsKey(o.Key) || slices.Contains(folded, o.Name) || s.FreePlay && o.Name != "" {
 			continue
 		}
@@ -52,9 +59,35 @@ func (s *State) AddTo(p *screentext.Page) {
 		p.AddChoices(c)
 	}
 	s.fold(p)
-	if s.Leave != nil {
+	switch {
+	case s.Inspecting:
+		p.AddChoices(screentext.Choice{Text: s.text("buttons.close-inspector"), Place: screentext.Back, Do: s.Inspect})
+	case s.Leave != nil:
 		p.AddChoices(screentext.Choice{Text: s.text("buttons.leave"), Place: screentext.Back, Do: s.Leave})
 	}
+	if !s.Lesson || s.Leave != nil || s.Inspecting { // a lesson's text needs the space
+		p.AddChoices(s.Tabs...)
+	}
+	if s.Leave != nil || s.Inspecting {
+		p.AddChoices(s.tools()...)
+	}
+}
+
+// arrowKeys lists the arrow keys in the order of their buttons.
+var arrowKeys = []struct{ key, label string }{{"left", "←"}, {"up", "↑"}, {"down", "↓"}, {"right", "→"}}
+
+// tools returns a button for each arrow key of the current view, and one that toggles the inspector. Cells are too
+// small to select everything with a finger, and a swipe scrolls the page instead of the view.
+func (s *State) tools() (all []screentext.Choice) {
+	for _, arrow := range arrowKeys {
+		shows := func(o screentext.KeyHint) bool { return o.Name == "" && strings.Contains(o.Label, arrow.label) }
+		if slices.ContainsFunc(s.KeyHints, shows) {
+			all = append(all, screentext.Choice{Key: arrow.key, Text: arrow.label, Place: screentext.Tool})
+		}
+	}
+	return append(all, screentext.Choice{
+		Text: s.text("more.inspect"), Place: screentext.Tool, Current: s.Inspecting, Do: s.Inspect,
+	})
 }
 
 // lessonKeys names the key bindings that stay visible when a lesson shows another view.
@@ -118,8 +151,8 @@ func group(name string, all ...screentext.Choice) []screentext.Choice {
 
 // folded names the key bindings whose buttons are behind More.
 var folded = []string{
-	"broken", "glossary", "undo", "share", "rules", "view", "views", "follow", "prompt", "help", "file", "escape",
-	"language", "quit",
+	"broken", "glossary", "undo", "share", "rules", "view", "views", "inspect", "follow", "prompt", "help", "file",
+	"escape", "language", "quit",
 }
 
 // fold adds the buttons behind More. In a lesson, undo and any key that the text mentions stay visible.
@@ -128,11 +161,15 @@ func (s *State) fold(p *screentext.Page) {
 	for _, name := range folded {
 		offered := slices.ContainsFunc(s.KeyHints, func(o screentext.KeyHint) bool { return o.Name == name && !o.Disabled })
 		if s.Lesson && !offered && slices.Contains([]string{"undo", "share", "rules", "view", "follow"}, name) ||
-			name == "view" && s.Leave != nil || name == "broken" && s.Key(name).Disabled {
+			name == "view" && s.Leave != nil || name == "inspect" && s.Inspecting ||
+			name == "broken" && s.Key(name).Disabled {
 			continue
 		}
 		c := screentext.Choice{Text: s.text("more." + name), File: name == "file"}
-		if !c.File {
+		switch {
+		case name == "inspect": // in a lesson, its key continues instead
+			c.Do = s.Inspect
+		case !c.File:
 			c.Key = s.Key(name).Key
 		}
 		if name == "escape" {

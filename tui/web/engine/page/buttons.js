@@ -16,6 +16,9 @@ export class Buttons {
   #sheet = element("dialog", "play-sheet");
   #folded = element("div", "play-folded");
   #close = element("button", "play-close");
+  #tabs = element("nav", "play-tabs");
+  #tools = element("div", "play-tools");
+  top = [this.#tabs, this.#tools]; // directly below the canvas
   places = [this.#bar, this.#back, this.#sheet];
 
   constructor(choose) {
@@ -34,6 +37,8 @@ export class Buttons {
     const inRow = ({ place, group }) => !group && (!place || place === "drawn");
     put(this.#main, choice => inRow(choice) && choice.main);
     put(this.#rest, choice => inRow(choice) && !choice.main);
+    put(this.#tabs, ({ place }) => place === "tab");
+    put(this.#tools, ({ place }) => place === "tool");
     put(this.#back, ({ place }) => place === "back");
     put(this.#folded, ({ place }) => place === "folded");
     const names = [...new Set(choices.map(({ group }) => group).filter(Boolean))];
@@ -47,8 +52,10 @@ export class Buttons {
 
   // put fills a list. Disabling or enabling a button keeps its element, because replacing it would lose a tap.
   #put(list, choices) {
-    fill(list, choices.map(({ off, ...lasting }) => lasting), this.#button);
-    for (const [at, { off }] of choices.entries()) list.children[at].ariaDisabled = off ?? null; // stays clickable
+    fill(list, choices.map(({ off, on, ...lasting }) => lasting), this.#button);
+    for (const [at, { off = null, on = null }] of choices.entries()) {
+      Object.assign(list.children[at], { ariaDisabled: off, ariaCurrent: on }); // a disabled button stays clickable
+    }
   }
 
   // press handles the shortcut keys of the buttons in the "more" sheet. Escape only closes the sheet.

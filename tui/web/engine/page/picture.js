@@ -12,12 +12,15 @@ export class Picture {
   #cells = new Cells(this.canvas);
   #size = {};    // in cells
   #painting = 0; // ID of the pending animation frame request
+  #byMouse = false; // whether the last press came from a mouse
   #observer = new ResizeObserver(() => this.#measure());
 
   constructor(box, tell) {
     this.#box = box;
     this.#tell = tell;
-    this.canvas.onclick = event => this.#click(event);
+    this.canvas.onpointerdown = event => this.#press(event);
+    this.canvas.onpointermove = event => this.#drag(event);
+    this.canvas.onclick = event => this.#byMouse || this.#tell("click", ...this.#cellAt(event));
     this.canvas.addEventListener("wheel", event => this.#wheel(event), { passive: false });
     box.append(this.canvas);
     this.#observer.observe(box);
@@ -45,7 +48,8 @@ export class Picture {
   #measure() {
     const { clientWidth: width, clientHeight: height } = this.#box;
     if (!width || !height) return;
-    const widest = Math.min(10, wordless(this.#box) ? width / 60 : Math.min(width / 80, Math.max(6, height / 2 / 24)));
+    const forRows = Math.min(Math.max(6, height / 2 / 24), Math.max(9, height / 2 / 40)); // 40 rows if still legible
+    const widest = Math.min(10, wordless(this.#box) ? width / 60 : Math.min(width / 80, forRows));
     const pixels = Math.floor(widest * devicePixelRatio), cell = pixels / devicePixelRatio;
     this.#cells.zoom(pixels / 8);
     this.#fit();
@@ -58,9 +62,23 @@ export class Picture {
     this.canvas.style.height = `${this.canvas.height / devicePixelRatio}px`;
   }
 
-  #click({ offsetX, offsetY }) {
+  // press reports a click when the mouse button goes down, so that a drag can follow. A finger may be starting to
+  // scroll, so it clicks only when it is lifted.
+  #press(event) {
+    this.#byMouse = event.pointerType === "mouse";
+    if (!this.#byMouse || event.button !== 0) return;
+    this.canvas.setPointerCapture(event.pointerId);
+    this.#tell("click", ...this.#cellAt(event));
+  }
+
+  #drag(event) {
+    if (this.#byMouse && this.canvas.hasPointerCapture(event.pointerId)) this.#tell("drag", this.#cellAt(event)[0]);
+  }
+
+  // cellAt returns the column and row under the pointer.
+  #cellAt({ offsetX, offsetY }) {
     const { width, height } = this.#size, { clientWidth, clientHeight } = this.canvas;
-    this.#tell("click", Math.floor(offsetX / clientWidth * width), Math.floor(offsetY / clientHeight * height));
+    return [Math.floor(offsetX / clientWidth * width), Math.floor(offsetY / clientHeight * height)];
   }
 
   // wheel scrolls the program while it is in use, and the page otherwise.
