@@ -175,7 +175,7 @@ func testKeysInSentences(browser context.Context, t *testing.T, dir string) {
 	p := openOnPhone(browser, t, dir, playPath+"#after=odd")
 	p.waitFor(`document.querySelector(".play-key")?.textContent === "heal all" &&
 		!document.querySelector(".play-key").click()`)
-	p.waitFor(`document.querySelector(".play-text").textContent.includes("come back")`)
+	p.waitFor(`document.querySelector(".play-text").textContent.includes("restart as followers")`)
 }
 
 // playNatively plays a lesson with the given keys and returns the saved session.

@@ -19,7 +19,7 @@ var viewTexts = []struct{ tab, text string }{
 func testViewsByTouch(browser context.Context, t *testing.T, dir string) {
 	p := openOnPhone(browser, t, dir, playPath)
 	p.tapButtons("free play", "write a value")
-	p.waitForText("a=1")
+	p.waitForText("OK to c1")
 	p.tapButtons("pause", "more …", "inspect")
 	p.waitForText("currentTerm")
 	p.tapButtons("inspect")
@@ -44,16 +44,17 @@ func testViewsByTouch(browser context.Context, t *testing.T, dir string) {
 func testViewsByMouse(browser context.Context, t *testing.T, dir string) {
 	p := observe(browser, t, newHost(t, dir), playPath)
 	must(t, chromedp.Do(p.tab, chromedp.EmulateViewport(1200, 800)))
-	p.play("esc free play", kb.Escape, "write a value", "c", "a=1", " ", "let it run")
+	p.play("esc free play", kb.Escape, "write a value", "c", "OK to c1", " ", "let it run")
 	for _, v := range viewTexts {
 		must(t, chromedp.Do(p.tab, chromedp.MouseClickXY(p.findOnCanvas(" "+v.tab+" "))))
 		p.waitForText(v.text)
 	}
-	x, y := p.findOnCanvas("━● ")
+	x, y := p.findOnCanvas("★ term 1")
 	p.mouse(input.DispatchMouseEventTypeMousePressed, x, y)
-	p.mouse(input.DispatchMouseEventTypeMouseMoved, 0, y)
-	p.mouse(input.DispatchMouseEventTypeMouseReleased, 0, y)
-	p.waitForText("tick 0 ")
+	p.waitFor(`!screenText.includes("t1 a=1")`)
+	p.mouse(input.DispatchMouseEventTypeMouseMoved, 1190, y)
+	p.mouse(input.DispatchMouseEventTypeMouseReleased, 1190, y)
+	p.waitForText("t1 a=1")
 }
 
 // findOnCanvas returns the center of the first cell of text, which must not be preceded by wide characters in its row.
