@@ -18,8 +18,9 @@ func (s *Store) Commit() error {
 	}
 }
 
-// CommitStep runs one bbolt transaction of a Commit and reports whether the commit is complete. A commit takes more
-// than one step only if a rule is disabled, in which case a crash between steps leaves the file inconsistent.
+// CommitStep runs one bbolt transaction of a Commit and reports whether the commit is complete. Normally one call
+// completes the commit. Rules.SeparateBucketCommit and Rules.EarlyConsistentIndex split it into several transactions,
+// and a crash between them leaves the file inconsistent.
 func (s *Store) CommitStep() (done bool, err error) {
 	if s.err != nil {
 		return true, s.err
@@ -116,7 +117,7 @@ func (s *Store) writePosition(w *rowWriter) error {
 	return w.set(bucketMeta, []byte(metaTerm), binary.BigEndian.AppendUint64(nil, s.applied.term))
 }
 
-// Meta is Row for the meta bucket.
+// Meta returns the value of key in the meta bucket. See [Store.Row].
 func (s *Store) Meta(key string) (value []byte, ok bool, err error) { return s.Row(BucketMeta, key) }
 
 // Row returns the value of key in a bucket, checking the buffer before the file. ok is false if the key does not exist.

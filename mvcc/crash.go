@@ -6,9 +6,9 @@ import (
 	"hash/crc32"
 )
 
-// crashImage returns the file left by a power loss during a commit: before, plus those of the n changed pages that keep
-// selects. bbolt writes the meta page last, after an fsync, so on a correct disk metaToo implies that all pages are
-// kept.
+// crashImage returns the db file that a power loss leaves in the middle of the commit from image before to image after.
+// Of the n pages that the commit changed, page i is written only if keep(i, n) is true. The meta pages are written if
+// metaToo is set. bbolt writes them last, after an fsync, so on a correct disk metaToo implies that all pages are kept.
 func crashImage(before, after *image, keep func(i, n int) bool, metaToo bool) *image {
 	m := &image{pages: append([]*pageData(nil), before.pages...)}
 	changed := changedPages(before, after)

@@ -145,7 +145,8 @@ func (b *Backend) replaceWith(c *Backend) error {
 	case c.durable == nil:
 		b.durable = nil
 	case b.durable == nil:
-		b.durable = &before // the copy is in the page cache only
+		// The copy has not reached stable storage, so a power loss brings back the old file.
+		b.durable = &before
 	}
 	b.image, b.fresh, b.dirty, b.db, b.path = c.image, c.fresh, c.dirty, c.db, c.path
 	b.used, b.counts, b.high = c.used, c.counts, pagesFor(c.used)

@@ -55,7 +55,8 @@ func (s *Store) HashKV(rev int64) (hash uint32, compactRev int64, err error) {
 	case rev < s.compacted:
 		return 0, 0, ErrCompacted
 	}
-	kept := s.index.keep(rev) // matches the hashes that etcd computes
+	// Use the same set of surviving revisions as etcd, so that the hashes match.
+	kept := s.index.keep(rev)
 	sum := newKVHasher(s.compacted, rev, len(kept) > 0)
 	err = s.rows(Revision{}, func(row, value []byte) error {
 		at, tombstone, err := parseRowKey(row)

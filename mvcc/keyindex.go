@@ -41,7 +41,8 @@ type keyIndex struct {
 	last       generation   // empty after a tombstone
 }
 
-// next returns a copy whose slices the holder of l may append to.
+// next returns a copy of k for the index that owns the token l. That index may append to the copy's slices without
+// affecting k.
 func (k *keyIndex) next(l *cowToken) *keyIndex {
 	n := *k
 	if n.sliceOwner != l {
@@ -178,9 +179,10 @@ func (k *keyIndex) obsolete(gen int, atRev int64) bool {
 	return end < atRev || (end == atRev && !next.empty() && next.revs[0].Main == atRev)
 }
 
-// keep returns the latest revision at or below atRev that HashKV must include to match etcd. Tombstones are excluded,
-// because older etcd versions deleted them. So is a key that was recreated in the main revision of its tombstone. No
-// valid request does that; etcd's compaction would lose such a key, whereas this one keeps it.
+// keep returns the key's latest revision at or below atRev, if HashKV must include that revision to match etcd's hash.
+// Tombstones are excluded, because older etcd versions deleted them. A key that was deleted and recreated in the same
+// main revision is excluded too: no valid request does that, and etcd's compaction would lose the key, although this
+// package keeps it.
 func (k *keyIndex) keep(atRev int64) (Revision, bool) {
 	gen := 0
 	for gen < len(k.past) && k.past[gen].lastRev().Main < atRev {
@@ -211,8 +213,8 @@ func (k *keyIndex) compact(l *cowToken, atRev int64) (n *keyIndex, kept Revision
 	return n, kept, true
 }
 
-// drop removes the revision that compact kept, if the rule that protects it is disabled, and reports whether it did. k
-// must not be shared.
+// drop implements Rules.DropTombstone and Rules.DropNewest: it removes the key's oldest revision, which a correct
+// compaction keeps. It reports whether it removed the revision. k must not be shared.
 func (k *keyIndex) drop(r Rules) bool {
 	tombstone := len(k.past) > 0 && len(k.past[0].revs) == 1
 	switch {

@@ -123,7 +123,7 @@ func (s *Store) resolveRev(rev, current int64) (int64, error) {
 	return rev, nil
 }
 
-// rangeAt is Range with current as the latest visible revision.
+// rangeAt implements Range. current is the latest revision that the caller may see.
 func (s *Store) rangeAt(key, end []byte, o RangeOptions, current int64) (RangeResult, error) {
 	rev, err := s.resolveRev(o.Rev, current)
 	if err != nil {
@@ -167,8 +167,8 @@ type hit struct {
 	at  version
 }
 
-// complete sorts and limits the hits and loads their values. Unless it sorts by value, it loads only the values that it
-// returns.
+// complete fills in res from the versions found in the index: it sorts them, applies the limit and loads their values.
+// Unless the sort is by value, it loads only the values that it returns.
 func (s *Store) complete(res *RangeResult, found []hit, o *RangeOptions) error {
 	if len(found) == 0 {
 		return nil

@@ -7,7 +7,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// Open is OpenWith with all rules enabled.
+// Open opens a store on b with all safety rules enabled. See [OpenWith].
 func Open(b *Backend) (*Store, error) { return OpenWith(b, Rules{}) }
 
 // OpenWith opens a store on b, rebuilding the index from the key bucket as etcd does at startup. An unfinished
@@ -57,7 +57,8 @@ func (s *Store) restore(tx *bolt.Tx) error {
 	return nil
 }
 
-// restoreArena is small, because a single row retained by the history pins the whole arena.
+// restoreArena is the size in bytes of the memory blocks into which rows are copied at startup. It is small, because a
+// single row retained by the history keeps its whole block alive.
 const restoreArena = 4 << 10
 
 func (s *Store) restoreRow(k, v []byte) error {

@@ -117,10 +117,10 @@ func (h *history) descend(last int64, fn func(Revision, *Event) bool) {
 	}
 }
 
-// removedKept bounds the memory that View.Removed needs.
+// removedKept is the maximum number of compacted rows that the store remembers for View.Removed.
 const removedKept = 256
 
-// removedRow is a row that the compaction at revision by has removed.
+// removedRow is a row that a compaction has removed. The field by holds the revision of that compaction.
 type removedRow struct {
 	change
 	by int64

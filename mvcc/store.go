@@ -91,7 +91,7 @@ func (s *Store) ConsistentTerm() uint64 { return s.applied.term }
 // Pending returns the number of uncommitted operations in the buffer.
 func (s *Store) Pending() int { return s.buffer.len() }
 
-// SetMeta is SetRow for the meta bucket.
+// SetMeta sets the value of key in the meta bucket. See [Store.SetRow].
 func (s *Store) SetMeta(key string, value []byte) { s.SetRow(BucketMeta, key, value) }
 
 // SetRow sets the value of key in a bucket. The value is visible to Row immediately and is written by the next Commit.

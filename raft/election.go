@@ -98,13 +98,15 @@ func (n *Node) stepHigherTerm(m *Message) bool {
 	case m.Type == MsgPreVote:
 		return true
 	case m.Type == MsgPreVoteResp && !m.Reject:
-		return true // a granted pre-vote carries the future term of the campaign
+		// A granted pre-vote carries the term that the campaign will use, so the node does not adopt that term yet.
+		return true
 	case n.role == Leader && n.cfg.Rules.IgnoreHigherTerm:
 		n.ignore(m, ruleSwitchedOff)
 		return false
 	}
 	n.becomeFollower(m.Term, ruleHigherTerm, m.From)
-	if !m.Type.fromLeader() { // handleFromLeader resets the timer for these
+	// For messages from a leader, handleFromLeader resets the election timer.
+	if !m.Type.fromLeader() {
 		n.resetTimer(ruleTimerTerm, m.From)
 	}
 	return true

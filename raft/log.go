@@ -59,8 +59,8 @@ func (l *entryLog) slice(lo, hi Index) []Entry {
 	return l.entries[from:to:to]
 }
 
-// append doubles the capacity when the array is full. The built-in append grows a large slice by a quarter, which would
-// copy each entry about four times.
+// append adds entries to the log, doubling the capacity when the array is full. The built-in append grows a large slice
+// by only a quarter, which would copy each entry about four times.
 func (l *entryLog) append(entries ...Entry) {
 	if len(l.entries)+len(entries) > cap(l.entries) {
 		l.entries = slices.Grow(l.entries, max(len(l.entries), len(entries)))

@@ -95,8 +95,8 @@ func (n *Node) nextConf() Index {
 }
 
 // switchConf makes c the current configuration. As in etcd, a leader that is not a voter in c keeps leading unless
-// StepDownOnRemoval is set. Any other leader recomputes the commit index, because the quorum may have shrunk. etcd does
-// all of this for a rejected change too.
+// StepDownOnRemoval is set. A leader that is still a voter recomputes the commit index, because the quorum may have
+// shrunk. etcd takes the same steps even if the driver rejected the change.
 func (n *Node) switchConf(c ConfState, why *Rule, index Index) {
 	n.setConf(c)
 	if why == ruleConfRejected {

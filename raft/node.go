@@ -61,7 +61,7 @@ type Node struct {
 
 	seq         uint64
 	saved       HardState // the last HardState returned in a Ready
-	ownVote     ownVote   // not yet covered by a Ready
+	ownVote     ownVote   // the candidate's own vote, until a Ready includes it
 	outstanding []outstanding
 	msgs        outbox // messages for Ready.Msgs
 	afterSync   outbox // messages to send once the current state is durable (etcd's msgsAfterAppend)
@@ -90,7 +90,8 @@ func New(c Config, p Persisted) (*Node, error) {
 		},
 		saved: p.HardState, offered: p.Snapshot,
 	}
-	if commit > last { // passes validation only if a rule is disabled
+	// A commit index beyond the last entry passes validation only if a safety rule is disabled.
+	if commit > last {
 		n.violate(TraceEvent{Rule: ruleDiskKeeps, Term: n.term, Index: last, Aux: uint64(commit)})
 	}
 	n.setInitialConf(&p)

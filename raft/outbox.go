@@ -4,7 +4,7 @@ package raft
 // When the array is full, the queued messages are moved to a new one.
 type outbox struct {
 	array []Message
-	out   int // array[:out] has been taken
+	out   int // number of messages at the start of array that take has already returned
 	last  int // number of messages returned by the last take
 }
 

@@ -15,9 +15,9 @@ type progress struct {
 	pending    Index         // StateSnapshot only: index of the snapshot in flight
 	match      Index         // highest index known to be persisted on the peer; match < next
 	next       Index         // index of the next entry to send
-	sentCommit Index         // highest commit index sent that the peer could act on
+	sentCommit Index         // commit index last sent to the peer; lowered when next is lowered
 	readAck    uint64        // latest read round acknowledged by the peer
-	rejected   bool          // whether the peer has rejected a MsgApp at match, which it had acknowledged
+	rejected   bool          // whether the peer has rejected a MsgApp whose previous index was match
 	inflight   inflights
 }
 

@@ -137,7 +137,8 @@ func (n *Node) backtrack(p *progress, m *Message) {
 	n.maybeSendAppend(p, true)
 }
 
-// acknowledged records that p has persisted the log up to index, then commits and sends whatever that allows.
+// acknowledged records that peer p has persisted the log up to index. It then advances the commit index if possible and
+// sends the peer any further entries.
 func (n *Node) acknowledged(p *progress, index Index) {
 	old := p.match
 	updated := p.maybeUpdate(index)

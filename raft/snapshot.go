@@ -125,8 +125,8 @@ func (n *Node) snapshotInstalled(index Index) {
 	n.applyingSize, n.applyPaused = 0, false // the snapshot supersedes the entries being applied
 }
 
-// ReportSnapshot reports whether the snapshot sent to id was delivered. The driver must report a failed transfer,
-// because the leader sends no entries to the peer until then.
+// ReportSnapshot tells the leader whether the snapshot sent to peer id was delivered. The driver must report a failed
+// transfer, because the leader sends the peer no entries while it believes that the snapshot is in flight.
 func (n *Node) ReportSnapshot(id ID, arrived bool) {
 	p := n.peer(id)
 	if p == nil || p.state != StateSnapshot {
@@ -141,7 +141,8 @@ func (n *Node) ReportSnapshot(id ID, arrived bool) {
 	n.recordState(p, StateSnapshot, why)
 }
 
-// ReportUnreachable notifies the node that the last message to id was lost, probably along with others.
+// ReportUnreachable tells the leader that a message to peer id could not be delivered, so other messages in flight to
+// that peer have probably been lost too.
 func (n *Node) ReportUnreachable(id ID) {
 	if p := n.peer(id); p != nil && p.state == StateReplicate {
 		p.becomeProbe()
@@ -155,8 +156,9 @@ func (n *Node) recordState(p *progress, old ProgressState, why *Rule) {
 	})
 }
 
-// limitOutstanding prevents outstanding Readys from marking entries after keep as durable. Those entries have been
-// removed from the log, even if identical ones are appended before the write completes.
+// limitOutstanding prevents outstanding Readys from marking entries after index keep as durable. The entries that those
+// Readys contain have been removed from the log. Any replacements, even identical ones, become durable with a later
+// Ready.
 func (n *Node) limitOutstanding(keep Index) {
 	for i := range n.outstanding {
 		n.outstanding[i].last = min(n.outstanding[i].last, keep)

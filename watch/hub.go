@@ -77,7 +77,7 @@ func (h *Hub) Restore(s *mvcc.Store) {
 	}
 }
 
-// Watch is Open without filters.
+// Watch adds a watcher that receives both puts and deletes. It is shorthand for [Hub.Open].
 func (h *Hub) Watch(key, end []byte, startRev int64, prevKV bool) ID {
 	return h.Open(Options{Key: key, End: end, StartRev: startRev, PrevKV: prevKV})
 }

@@ -11,8 +11,8 @@ import (
 // visible to reads. rev is the revision of the last event; the others have the same one unless
 // mvcc.Rules.RevisionPerChange is set.
 //
-// A watcher whose buffer is full becomes a victim and retains its batch. In both cases the watcher advances past rev,
-// so that no event is delivered twice.
+// A watcher whose buffer is full becomes a victim and retains its batch. Whether the batch is queued or retained, the
+// watcher advances past rev, so that no event is delivered twice.
 func (h *Hub) Notify(rev int64, events []mvcc.Event) {
 	h.notifyLate()
 	switch {

@@ -50,8 +50,8 @@ type Watcher struct {
 	// Position is the revision up to which all of the watcher's events were queued or sent. Unlike NextRev, it follows
 	// the store while the watcher is synced and other keys change.
 	Position int64
-	// Sent is the revision up to which all of its events have left the hub. It is less than Position only while
-	// responses are queued.
+	// Sent is the revision up to which the caller has taken all of the watcher's events from the hub. It is less than
+	// Position only while responses are queued.
 	Sent int64
 	// CompactRevision is the compaction that cancelled the watcher, or 0.
 	CompactRevision int64

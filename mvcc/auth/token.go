@@ -14,7 +14,7 @@ type token struct {
 	expiry     Time
 }
 
-// A token begins with 16 of these letters, as in etcd.
+// A token begins with 16 random letters from the English alphabet, as in etcd.
 const (
 	letters     = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 	tokenLength = 16

@@ -10,7 +10,8 @@ import (
 // none.
 func Explain(members []Member) (Inconsistency, []Member) {
 	f, near := explain(members)
-	for i := range near { // relaxed overwrites these two fields
+	// Restore the caller's AnyTerm and AnyVote, which the function relaxed overwrites.
+	for i := range near {
 		near[i].AnyTerm, near[i].AnyVote = members[i].AnyTerm, members[i].AnyVote
 	}
 	return f, near
@@ -109,7 +110,7 @@ func changed(members []Member, change func(*Member)) []Member {
 	return out
 }
 
-// reached is like Find, but treats Unknown as No.
+// reached calls Find and reports whether the state is known to be reachable. An Unknown result counts as unreachable.
 func reached(members []Member) ([]Member, bool) {
 	answer, found := Find(members)
 	return found, answer == Yes
@@ -125,7 +126,8 @@ func differs(a, b []Member) raft.ID {
 	return raft.None
 }
 
-// whyCommit searches for the highest reachable commit index.
+// whyCommit explains a state that is unreachable because of a commit index. It searches for the highest commit index
+// with which the state is reachable.
 func whyCommit(members []Member) (Inconsistency, []Member) {
 	highest := slices.MaxFunc(members, func(a, b Member) int { return int(a.Commit) - int(b.Commit) }).Commit
 	for most := highest; most > 0; most-- {
@@ -178,7 +180,8 @@ func whyLog(members []Member) (Inconsistency, []Member) {
 	return Inconsistency{}, nil
 }
 
-// lost describes the oldest entry that was removed to obtain near.
+// lost returns an Inconsistency that describes the oldest log entry that is in members but was removed from near, a
+// similar state that is reachable.
 func lost(members, near []Member) (f Inconsistency) {
 	for i := range members {
 		left := len(near[i].Log)

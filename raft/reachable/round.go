@@ -6,8 +6,8 @@ import (
 	"etcdscope/raft"
 )
 
-// round is the search within one term. It derives the state at the end of the previous term from that at the end of
-// this one.
+// round is the part of the backward search that covers one term. Given the state at the end of the term, it derives the
+// possible states at the end of the previous term.
 type round struct {
 	*search
 	state
@@ -19,7 +19,8 @@ type round struct {
 	losers uint16 // bit set of the members that lost an election
 }
 
-// reaches reports whether member i reached this term, and stays whether this is its final term.
+// reaches reports whether member i has reached the round's term, and stays reports whether that term is the member's
+// final one.
 func (r *round) reaches(i int) bool { return r.members[i].Term >= r.term }
 func (r *round) stays(i int) bool   { return r.members[i].Term == r.term }
 
@@ -32,7 +33,8 @@ func (r *round) votedFor(i, candidate int) bool {
 // tryLeader searches the executions in which the leader's log grew from base to last during this term.
 func (r *round) tryLeader(base, last int) bool {
 	p := r.leader
-	own := r.upTo[last]&^r.upTo[base] | 1<<base // the leader may not have persisted what it sent last
+	// The leader may not have persisted the last entries that it sent, so its own log can end anywhere from base to last.
+	own := r.upTo[last]&^r.upTo[base] | 1<<base
 	if !r.reaches(p) || !r.votedFor(p, p) || r.possible[p]&own == 0 {
 		return false
 	}
@@ -47,8 +49,8 @@ func (r *round) tryLeader(base, last int) bool {
 	return r.feasible()
 }
 
-// copied returns the logs that a MsgApp from the leader can turn into one of wanted, given that a follower truncates
-// only on conflict.
+// copied returns the set of follower logs that a MsgApp from the round's leader can turn into one of the logs in
+// wanted. A follower truncates its log only on conflict.
 func (r *round) copied(wanted set) (logs set) {
 	for log := range r.entries {
 		if r.upTo[r.last]&wanted&^r.upTo[log] != 0 {
@@ -58,8 +60,9 @@ func (r *round) copied(wanted set) (logs set) {
 	return logs
 }
 
-// commit accounts for the commit indexes up to the last entry of this term that a quorum persisted. A member that has
-// such an entry could have learned that it is committed, from this leader or a later one.
+// commit marks the commit indexes that this term can explain: those up to the last entry of the term that a quorum
+// persisted. A member that holds such an entry could have learned that it is committed, from this term's leader or a
+// later one.
 func (r *round) commit() {
 	for x := r.last; r.entries[x].term == r.term; x = r.entries[x].prev {
 		stored := 0
@@ -103,7 +106,8 @@ func (r *round) hasCandidate() bool {
 	return !stayed
 }
 
-// tryLosers searches the logs of the losing candidates, starting at member from, for which a vote is still persisted.
+// tryLosers tries each possible log for the candidates that lost this term's election but are still named in some
+// member's persisted vote. It starts at the member with index from, and reports whether the search succeeds.
 func (r *round) tryLosers(from int) bool {
 	for x := from; x < len(r.members); x++ {
 		var voters []int

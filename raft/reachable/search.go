@@ -57,7 +57,8 @@ func (s *search) begin(logs []int) Result {
 	return No
 }
 
-// sortTerms lists the terms to search. In a run of terms without entries, one term per member is sufficient.
+// sortTerms builds the ascending list of terms to search. Of a run of consecutive terms in which no entry was created,
+// the search needs at most one term per member.
 func (s *search) sortTerms() {
 	var marks []raft.Term
 	for _, x := range s.entries[1:] {

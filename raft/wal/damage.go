@@ -68,9 +68,9 @@ func allZero(p []byte) bool {
 	return len(p) == 0 || p[0] == 0 && bytes.Equal(p[1:], p[:len(p)-1])
 }
 
-// missingLength classifies a zero length field that is followed by data. etcd treats it as the end of the log, which is
-// correct if its sector was never written while a later one was. But sectors are written atomically, so if a record
-// starts in the same sector, the length field is corrupt.
+// missingLength classifies a frame whose length field is zero although data follows it. etcd treats such a field as the
+// end of the log, which is correct if the field's sector was never written while a later sector was. Sectors are
+// written atomically, however, so if a record starts in the same sector as the field, the field is corrupt.
 func (c *chain) missingLength(m *image, off int64) *Damage {
 	end := min(off+sectorBytes-off%sectorBytes, int64(len(m.data)))
 	if !m.last || !allZero(m.data[off:end]) && c.damagedLength(m, off) {

@@ -73,7 +73,9 @@ func (f *Frame) decode(info *RecordInfo) bool {
 	}
 	f.CRC, f.WantCRC = r.crc, crc32.Update(info.PrevCRC, castagnoli, r.data)
 	if r.kind == CRCType {
-		f.WantCRC = r.crc // it seeds the chain, and the segment before it may have been purged
+		// A crc record seeds the checksum chain. Its value cannot be verified, because the previous segment may have been
+		// purged.
+		f.WantCRC = r.crc
 	}
 	f.Data, f.DataOffset, f.Padding = r.data, int(lengthBytes+n)-len(r.data), int(padding)
 	decoded := (&frame{record: r, length: info.Length}).describe(info.File, info.Offset)

@@ -45,7 +45,7 @@ type WAL struct {
 	meta Metadata
 
 	name     string // name of the tail segment
-	file     string // same as name, or a temporary name until the header is durable
+	file     string // current file name of the tail segment; temporary until its header is durable
 	seq      uint64 // sequence number of the tail segment
 	retained uint64 // sequence number of the first segment that a restart may need
 	size     int64  // offset after the last record of the tail segment
@@ -178,9 +178,10 @@ func (w *WAL) appendEntry(e *raft.Entry) {
 	w.appendRecord(info, raftpb.AppendEntryHeader(w.scratch[:0], e), e.Data)
 }
 
-// appendCommitBefore writes the commit index ahead of a configuration change. A leader proposes a change only after the
-// previous one is committed, so a member that has this entry must also know that. If it restarted two configurations
-// behind, it could be elected by a quorum that does not overlap the current one.
+// appendCommitBefore writes a state record with the commit index ahead of a configuration change entry. A leader
+// proposes a change only after the previous change is committed, so a member that persists the new entry must also
+// persist that commit index. Otherwise the member could restart two configurations behind, and be elected by a quorum
+// that does not overlap the current one.
 func (w *WAL) appendCommitBefore(change *raft.Entry, st raft.HardState) {
 	st.Commit = min(st.Commit, change.Index-1)
 	if st.Commit > w.state.Commit {

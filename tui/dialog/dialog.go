@@ -113,7 +113,8 @@ type Confirm struct {
 	Text string
 	Yes  func()
 
-	GrantsAccess bool // whether yes grants access; q then means no rather than "yes, quit"
+	// GrantsAccess is set if confirming grants access to something. The q key then declines instead of confirming.
+	GrantsAccess bool
 }
 
 // IsConfirm reports whether d is a *Confirm.

@@ -13,7 +13,7 @@ import (
 // the rest on request. Typing searches all terms.
 type Glossary struct {
 	here, rest []*glossary.Concept
-	all        bool // whether rest is shown too
+	all        bool // whether the terms that were not on screen are listed too
 	Query      string
 	at         int // index of the selected term
 	first      int // index of the first visible row

@@ -5,8 +5,8 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Host gives multi-step menus access to the application. They call it for each list they build, because the language
-// may change while one is open.
+// Host gives multi-step menus access to the application. A menu queries the Host each time it builds a list, because
+// the language may change while the menu is open.
 type Host struct {
 	Open       func(d Dialog)
 	Close      func()

@@ -116,7 +116,8 @@ func (p *Prompt) Insert(s string) {
 	line := []rune(p.Value())[:p.Position()]
 	for _, r := range s {
 		if r == '\u3000' && !quoted(line) {
-			r = ' ' // the parser treats it as a space, but it would be drawn as an escape
+			// The parser treats an ideographic space as a space, but the frame would draw it as an escape.
+			r = ' '
 		}
 		line = append(line, r)
 	}

@@ -14,8 +14,8 @@ type RuleMenu struct {
 	Command func(line string)
 }
 
-// Show lists the starter rules by what fails without them, then any other disabled rules, and an item that opens the
-// full list.
+// Show opens the menu. It lists the rules recommended for beginners, each labelled with the failure that it prevents,
+// then any other disabled rules, and last an item that opens the full list.
 func (m *RuleMenu) Show() {
 	all := config.Rules()
 	whole := func() { m.listAll("", "") }
@@ -56,7 +56,7 @@ func (m *RuleMenu) ruleOff(name, text string) Choice {
 	}
 }
 
-// listAll opens the list of all rules, filtered by query and with the rule at selected.
+// listAll opens the list of all rules, filtered by query. The parameter at names the rule to select.
 func (m *RuleMenu) listAll(at, query string) {
 	l := &List{
 		Title: m.Message("rules-menu.title"), Intro: []string{m.Message("rules-menu.what-for"), m.Message("rules-menu.twin")},

@@ -161,7 +161,8 @@ func newMarkup(s string) *markup {
 	return m
 }
 
-// draw draws the next wrapped line. Wrapping removes only spaces, so the other runes stay aligned with code.
+// draw draws the next wrapped line of the text, with code spans in the style code. Wrapping removes only spaces, so the
+// nth non-space rune drawn still corresponds to k.code[n].
 func (k *markup) draw(f *frame.Frame, code *frame.Style, r frame.Rect, st frame.Style, line string) {
 	x := r.X
 	for _, ch := range line {

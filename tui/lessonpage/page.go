@@ -17,7 +17,7 @@ import (
 type Style struct {
 	Theme         *theme.Theme
 	Lang          i18n.Lang
-	Playing       bool   // whether a playback is running, so that its outcome must be withheld
+	Playing       bool   // whether a playback is running, during which its outcome is hidden
 	QuestionShown bool   // whether the open question is already displayed elsewhere
 	Next          string // title of the next lesson
 	NoKeys        bool   // whether viewers have no keyboard, as in a recording
@@ -177,8 +177,8 @@ func (n *Page) score(v *lessons.PlayerView) string {
 	return n.text("lesson-page.moves-again", "used", v.Used, "par", v.Par)
 }
 
-// feedback adds whether the answer was correct, and why. The correct answer does not depend on the learner's other
-// actions.
+// feedback adds whether the learner's answer was correct, and why. After a wrong answer it also adds the expected one,
+// and it notes if the learner's run did not confirm the expected answer.
 func (n *Page) feedback(q *lessons.QuestionView) {
 	t, lang, f := n.Theme, n.Lang, q.Feedback
 	mark, kind := string(t.Glyph.Yes), screentext.Good

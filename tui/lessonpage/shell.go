@@ -8,8 +8,8 @@ import (
 
 // Shell is the etcdctl command that a lesson expects next.
 type Shell struct {
-	Line  string // empty if there is none
-	Ports bool   // whether it can be typed in another terminal
+	Line  string // command line, or "" if the lesson expects none
+	Ports bool   // whether the cluster listens on ports, so that the command can be typed in another terminal
 }
 
 // where returns the instruction for where to type the command.

@@ -12,10 +12,10 @@ import (
 	"etcdscope/tui/view"
 )
 
-// bandTime is how long the banner of a decisive step is a solid band.
+// bandTime is how long the banner is highlighted with a solid background at the start of an important step.
 const bandTime = 1600 * time.Millisecond
 
-// narrate returns the banner's text and the label of the offered key.
+// narrate returns the banner's text for the current step, and the label of the key that the user is asked to press.
 func (t *tour) narrate(l i18n.Lang) (text i18n.Narration, keyLabel string) {
 	step, v := t.step(), t.app.Session().View()
 	name := step.message
@@ -32,7 +32,8 @@ func (t *tour) narrate(l i18n.Lang) (text i18n.Narration, keyLabel string) {
 	return i18n.Narration{Headline: say("onboarding." + name + ".head"), Text: say("onboarding." + name)}, keyLabel
 }
 
-// decorate shows the step, with only the layers that have been introduced.
+// decorate sets the banner and display options in the screen's input for the current step. It hides the layers of the
+// stack that the onboarding has not introduced yet.
 func (t *tour) decorate(in *screen.Input) {
 	step := t.step()
 	text, _ := t.narrate(in.Lang)
@@ -52,7 +53,7 @@ func (t *tour) decorate(in *screen.Input) {
 	in.Now, in.Paused, in.Selection, in.HideBars = t.app.Session().Now(), t.atEnd(), view.Selection{}, !t.atEnd()
 }
 
-// offers returns the keys that the step waits for, and their label.
+// offers returns the keys that the current step asks the user to press, and their label.
 func (t *tour) offers(l i18n.Lang) (keys []string, label string) {
 	_, label = t.narrate(l)
 	switch step := t.step(); {
@@ -65,7 +66,7 @@ func (t *tour) offers(l i18n.Lang) (keys []string, label string) {
 	}
 }
 
-// choices returns the offered keys as buttons.
+// choices returns the keys that the current step accepts, as buttons for the web frontend.
 func (t *tour) choices() (all []screentext.Choice) {
 	l := t.lang()
 	keys, label := t.offers(l)
@@ -81,7 +82,8 @@ func (t *tour) choices() (all []screentext.Choice) {
 	return append(all, screentext.Keys(i18n.Text("onboarding.keys").In(l))...)
 }
 
-// drawKeyBar draws the offered keys and the way out. Dialogs and buttons have keys of their own.
+// drawKeyBar draws the keys that the current step accepts and the hint for leaving the onboarding. It draws nothing if
+// a dialog is open or the frontend shows buttons.
 func (t *tour) drawKeyBar(f *frame.Frame, r frame.Rect) (rest frame.Rect) {
 	if _, covered := t.app.Modal(); covered || t.app.HasButtons() {
 		return r

@@ -1,6 +1,7 @@
-// Package onboarding is what a newcomer sees first: the leader crashes, the network is partitioned and two writes
-// conflict. It drives the program through a run with a fixed seed, one step and one key at a time, and reveals the
-// layers of the stack as a write reaches them. It only issues commands; what happens is up to the cluster.
+// Package onboarding implements the guided tour that a new user sees first, in which the leader crashes, the network is
+// partitioned and two writes conflict. The tour drives the application through a run with a fixed seed, one step and
+// one key at a time, and reveals each layer of the stack when a write reaches it. The tour only issues commands; their
+// effects come from the real simulation.
 //
 // The script is in steps.go.
 package onboarding
@@ -42,12 +43,12 @@ type position struct {
 	step  int
 }
 
-// cluster has all of etcd's rules. As in etcd, the election timeout is ten to twenty heartbeats, which is long enough
-// to see two leaders before the old one steps down. With this seed n5, n4 and n3 lead in turn, whenever the keys are
-// pressed.
+// cluster is the configuration of the onboarding's cluster, with all safety rules enabled. As in etcd, the election
+// timeout is ten to twenty heartbeats, which is long enough to see two leaders before the old one steps down. With this
+// seed, n5, n4 and n3 become leader in that order, no matter when the user presses the keys.
 var cluster = config.Config{Seed: 1384, Nodes: 5, Timing: config.Timing{ElectionMin: 50, ElectionMax: 100}}
 
-// startTime is shortly after n5 was elected.
+// startTime is the virtual time at which the onboarding begins, shortly after n5 is elected.
 const startTime = 700 * clock.Millisecond
 
 // Start opens a new session in app and starts the onboarding.
@@ -83,7 +84,8 @@ func (t *tour) exit() {
 	t.app.Run()
 }
 
-// finish ends the handling of a key or a frame. An error ends the tour.
+// finish is called after each key or frame with the resulting error, if any. An error ends the tour and is shown to the
+// user. finish also tells the application whether the tour needs further frames.
 func (t *tour) finish(err error) {
 	if err != nil {
 		t.exit()
@@ -93,7 +95,7 @@ func (t *tour) finish(err error) {
 	t.driver.Busy = t.rewinding || t.blink > 0 || s.key == "" || t.elapsed < bandTime || !s.done(t.app.Session().View())
 }
 
-// advance lets wall time pass, unless a dialog is open.
+// advance moves the tour forward by the given wall time. It does nothing while a dialog is open.
 func (t *tour) advance(wall time.Duration) {
 	if _, covered := t.app.Modal(); covered {
 		return
@@ -126,7 +128,8 @@ func (t *tour) play(wall time.Duration) error {
 	return nil
 }
 
-// run advances event by event, so that it stops exactly at the one that the step waits for.
+// run advances the simulation by the virtual time that corresponds to wall. It runs one event at a time, so that it can
+// stop as soon as the current step's condition holds.
 func (t *tour) run(wall time.Duration) (err error) {
 	step, s := t.step(), t.app.Session()
 	if t.rate == 0 {
@@ -153,7 +156,7 @@ func (t *tour) next() error {
 	return err
 }
 
-// rewindFrames controls the speed of rewinding: each frame skips this fraction of what remains.
+// rewindFrames controls the speed of rewinding: each frame goes back by 1/rewindFrames of the remaining positions.
 const rewindFrames = 120
 
 // rewind goes back by one frame. At the beginning the tour restarts, so that the user can make another prediction.
@@ -171,10 +174,11 @@ func (t *tour) rewind() error {
 
 func (t *tour) atEnd() bool { return t.current == len(steps)-1 }
 
-// offersMenu reports whether enter leads to the menu.
+// offersMenu reports whether pressing enter currently opens the main menu.
 func (t *tour) offersMenu() bool { return !t.rewinding && (t.atEnd() || t.current == 0 && t.replayed) }
 
-// key handles the offered key. Any other key only makes the offer blink.
+// key handles a key press and reports whether it consumed the key. A key that the current step does not accept makes
+// the name of the expected key blink.
 func (t *tour) key(key string) bool {
 	var err error
 	step := t.step()
@@ -207,8 +211,8 @@ func (t *tour) key(key string) bool {
 	return true
 }
 
-// act issues the command of the offered key. It first lets the step finish, because later steps wait for particular
-// entries, and a fast user must not change them.
+// act issues the current step's command and enters the next step. It first runs the simulation until the step's
+// condition holds, because later steps expect particular log indexes, which an early key press would otherwise change.
 func (t *tour) act() error {
 	if err := t.run(time.Minute); err != nil {
 		return err

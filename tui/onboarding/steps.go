@@ -11,24 +11,27 @@ import (
 	"etcdscope/tui/view"
 )
 
-// step is one part of the onboarding. It ends with its key, or without one when its sentence has been read.
+// step is one part of the onboarding. A step that has a key ends when the user presses it. Any other step ends after
+// the reading time of its banner text.
 type step struct {
 	setup   string      // command that is issued when the step starts
 	reveals view.Layers // layers that are shown from this step on
 
-	rate         float64                  // virtual milliseconds per second
-	countdown    float64                  // if not 0, seconds until the first election timeout, in place of rate
-	until        func(v *state.View) bool // time stops when this holds; nil if it stands still from the start
-	keepsRunning bool                     // whether time runs on even so
-	hold         time.Duration            // how long a step without a key lasts after until holds
+	rate float64 // virtual milliseconds per second
+	// countdown, if not 0, replaces rate: time runs so that the first election timeout occurs after this many seconds.
+	countdown float64
+	// until is the condition at which virtual time stops. If it is nil, time does not run during the step.
+	until        func(v *state.View) bool
+	keepsRunning bool          // whether time keeps running after until holds
+	hold         time.Duration // how long a step without a key lasts after until holds
 
-	key      string // the offered key
-	command  string // what the key does
-	predicts bool   // whether the keys are the members that the user can predict as the next leader
+	key      string // key that the user is asked to press
+	command  string // command that the key issues
+	predicts bool   // whether the user is asked to predict the next leader by number
 
-	message    string                            // the banner is the message "onboarding.MESSAGE"
-	then       string                            // replaces message once when holds
-	when       func(t *tour, v *state.View) bool // nil for until
+	message    string                            // the banner shows the catalog message "onboarding."+message
+	then       string                            // message that replaces the first one later in the step
+	when       func(t *tour, v *state.View) bool // condition for showing the second message; nil means until
 	who, other raft.ID                           // the members that the message names
 	band       bool                              // whether the banner starts as a solid band
 	about      subject
@@ -39,7 +42,7 @@ type subject func(v *state.View) *explain.Situation
 
 func (s *step) done(v *state.View) bool { return s.until == nil || s.until(v) }
 
-// The leaders, as the seed determines them.
+// The members that become leader with the onboarding's seed, in order.
 const (
 	firstLeader  raft.ID = 5
 	secondLeader raft.ID = 4
@@ -52,7 +55,8 @@ const (
 	secondWrite raft.Index = 4 // a=2 at n3
 )
 
-// lastPredictionStep is the last step in which the user's prediction is marked.
+// lastPredictionStep is the index of the last step in which the view marks the member that the user predicted as
+// leader.
 const lastPredictionStep = 4
 
 var steps = slices.Concat(electionSteps, partitionSteps, repairSteps)

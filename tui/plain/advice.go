@@ -15,12 +15,12 @@ import (
 // advice is a suggestion of what to type next. It is shown a limited number of times.
 type advice struct {
 	times     int
-	exclusive bool // whether it suppresses later advice even when used up
+	exclusive bool // whether it suppresses later advice even after reaching its display limit
 	fits      func(g *explain.Connectivity, v *state.View) bool
 	key       string // message key; {who} is the list of members that are down
 }
 
-// advices is checked in order, and the first that applies is shown.
+// advices lists all advice in order of priority. The first entry that applies is shown.
 var advices = []advice{
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return v.At == 0 }, "advice.time-stands-still"},
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return anyPaused(v) }, "advice.mend"},

@@ -19,12 +19,14 @@ import (
 
 // command executes a line of the command language, prints the result and suggests what to type next.
 func (t *repl) command(line string) {
-	if t.execute(line) && t.live() == nil { // advice is about advancing time, which a served session does itself
+	// Advice tells the user how to advance time, which is unnecessary in a session that runs in real time.
+	if t.execute(line) && t.live() == nil {
 		t.advise()
 	}
 }
 
-// execute is command without the advice. It reports whether advice is appropriate.
+// execute executes a line of the command language and prints the result. It reports whether the caller should then
+// suggest what to type next.
 func (t *repl) execute(line string) bool {
 	call, err := twin.Parse(t.twin, t.s, line)
 	if err != nil || call == nil {
@@ -79,8 +81,8 @@ func (t *repl) execute(line string) bool {
 // quietStops is the maximum number of uneventful stops that next and prev skip.
 const quietStops = 12
 
-// quiet reports whether the command c led to nothing new, given the previous description was. It is always false in a
-// lesson.
+// quiet reports whether the next or prev command c stopped at a position with nothing new to report. The parameter was
+// holds the description of the previous position. quiet is always false in a lesson.
 func (t *repl) quiet(c *command.Call, was string) bool {
 	switch {
 	case t.lesson != nil:

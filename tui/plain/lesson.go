@@ -124,8 +124,8 @@ func (t *repl) shellLine(v *lessons.PlayerView) {
 	}
 }
 
-// notePrinted tracks an etcdctl command before the lesson advances time. Table output is printed without borders, which
-// cannot be spoken.
+// notePrinted starts tracking the output of an etcdctl command before the lesson advances time. Tables are printed
+// without borders, which a screen reader cannot speak.
 func (t *repl) notePrinted() {
 	if e := t.s.Event(t.s.Pos()); e.StartedOps() != (api.OpRange{}) && e.Request().Caller.WriteOut == "table" {
 		t.pending = append(t.pending, e.StartedOps())
@@ -134,7 +134,7 @@ func (t *repl) notePrinted() {
 	}
 }
 
-// afterRequest prints new hints and the next etcdctl command of a lesson that uses them.
+// afterRequest prints any new hints and, if the lesson is driven by etcdctl commands, the next command to type.
 func (t *repl) afterRequest() {
 	if t.lesson == nil {
 		return

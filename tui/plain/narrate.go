@@ -16,7 +16,7 @@ type narrator struct {
 	silentLeader explain.Situation // latest reported silent leader
 	split        bool              // whether the latest steady state was a split vote
 	spoke        bool              // whether anything was narrated for the current command
-	ends         bool              // whether that narration ends "next"; a campaign does not
+	ends         bool              // whether "next" should stop here; false if only a campaign was narrated
 	warned       bool              // whether a violation was reported for the current command
 	sent         bool              // whether the user has already been told what to type next
 	violated     map[string]bool   // names of the invariants known to be violated
@@ -169,7 +169,7 @@ func (t *repl) warn(sc *explain.Instant) {
 	loud := *sc
 	loud.Violation = all[0]
 	m := t.reader.Read(&loud)
-	// Now it is lost on all members.
+	// Report a lost write if it is a different write, or if the same write is now lost on all members.
 	newly := m.Value != t.lost.Value || m.Member == raft.None && t.lost.Member != raft.None
 	if m.Kind == explain.LostWrite && newly {
 		t.lost = m

@@ -76,8 +76,8 @@ func narrated(o *api.Op) bool {
 	return o.Contender != nil
 }
 
-// narratedTxn is narrated for a transaction. The narration covers its writes or its failed comparison, but not its
-// reads or its else branch.
+// narratedTxn reports whether the narration fully covers the result of the transaction o. The narration covers a
+// transaction's writes or its failed comparison, but not its reads or its else branch.
 func narratedTxn(o *api.Op) bool {
 	switch t := o.Txn; {
 	case t == nil:

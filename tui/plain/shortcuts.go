@@ -35,7 +35,7 @@ func (t *repl) shortcut(line string) bool {
 			t.onTarget(line)
 			break
 		}
-		// One member would recover a lost write from the others, so power off all of them.
+		// Power off all members, because a single member would recover a lost write from the others.
 		t.command("poweroff " + strings.Join(i18n.MemberNames(explain.PoweredOn(t.s.View())), " "))
 	case "restart":
 		t.restart()

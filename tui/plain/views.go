@@ -16,7 +16,8 @@ import (
 	"etcdscope/tui/view/views"
 )
 
-// look reads out a view, for one member if one is named. Without a name it lists the views.
+// look prints a text description of the named view, limited to one member if rest names one too. Without an argument it
+// lists the views.
 func (t *repl) look(rest string) {
 	name, member, _ := strings.Cut(rest, " ")
 	switch near := suggest.Word(name, cue.Views()); {
@@ -29,7 +30,7 @@ func (t *repl) look(rest string) {
 	}
 }
 
-// describe reads out a view, unless it would answer the open question of a lesson.
+// describe prints a text description of a view, unless that would reveal the answer to a lesson's open question.
 func (t *repl) describe(name, member string) {
 	covers := func(covered string) bool { return cue.ViewOf(covered) == cue.ViewOf(name) }
 	if t.lesson != nil && slices.ContainsFunc(t.lesson.View().Hidden, covers) {
@@ -75,7 +76,7 @@ func (t *repl) printSpeakable(line string) bool {
 	return line != ""
 }
 
-// firstLines is the number of log entries that are read out.
+// firstLines is the number of log entries that a text description includes.
 const firstLines = 8
 
 // printLines prints the output of a command with printSpeakable.

@@ -48,7 +48,8 @@ func (t *repl) why(which string) {
 	}
 }
 
-// whyMember explains a member's state. If that has no cause, the previous topic is restored.
+// whyMember explains the state of member id. If the state has no cause to follow up, the next "why" returns to the
+// previous topic.
 func (t *repl) whyMember(id raft.ID) {
 	sc, before := t.instant(), t.topic
 	subject := explain.MemberSituation(sc.View, id)
@@ -98,8 +99,9 @@ func (t *repl) because(e *event.Event, lead string) {
 	t.say("plain.rule", "lead", lead, "what", t.event(e), "rule", i18n.Rule(t.lang(), rule), "source", source)
 }
 
-// explainPast explains a topic in the state in which it arose, first describing the event if the topic has no
-// situation. If a command stopped several members and some are running again, it explains only the others.
+// explainPast explains a topic using the cluster state at the time the topic arose. If the topic is only an event, with
+// no situation, the event is described first. If the topic is a command that stopped several members, only those that
+// are still stopped are explained.
 func (t *repl) explainPast(about topic) {
 	if away := t.stillStopped(about); away != nil {
 		sc := t.instant()

@@ -26,7 +26,7 @@ const (
 	countdownSeconds = 4.0 // duration of a countdown, such as an election timeout
 	heartbeatSeconds = 1.6 // interval between two heartbeats
 	doublingSeconds  = 0.4 // interval after which Accelerate doubles the rate
-	brakingSeconds   = 0.4 // minimum duration of the rest of a client's timeout under Accelerate
+	brakingSeconds   = 0.4 // Accelerate plays the time left until a request times out in no less than this
 )
 
 // Rate returns the rate for the situation s. wall is the time since the previous call.

@@ -7,9 +7,9 @@ import (
 )
 
 const (
-	letterWidth = 4 // of the letter before an answer, including the space after it
-	countWidth  = 5 // of the number after a bar
-	minScale    = 8 // votes that fill a bar, at least, so that the first vote does not
+	letterWidth = 4 // cells for the letter before an answer, including the space after it
+	countWidth  = 5 // cells for the vote count after a bar
+	minScale    = 8 // minimum number of votes for a full bar, so that a single vote does not fill it
 	maxBarRows  = 3
 )
 

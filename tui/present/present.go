@@ -65,7 +65,7 @@ type position struct {
 	at    int   // index of the slide
 	asked bool  // whether its question is displayed
 	votes []int // number of votes for each answer
-	over  bool  // whether its lines have been played and ended the file or failed
+	over  bool  // whether playing the slide's lines reached the end of the script or failed
 }
 
 // Start makes m show the first slide of plan. It returns an error only if no session can be opened; a script line that

@@ -1,9 +1,10 @@
 package record
 
-// canvas is a bitmap for the parts of a frame that are drawn as filled rectangles. It has one colour per unit.
+// canvas is a bitmap for the parts of a frame that are drawn as filled rectangles. It stores one colour per pixel,
+// where a pixel is one SVG unit square.
 type canvas struct {
 	w, h  int
-	bg    rgb // units of this colour need no rectangle
+	bg    rgb // background colour, for which no rectangles are emitted
 	units []rgb
 }
 
@@ -15,7 +16,7 @@ func newCanvas(w, h int, bg rgb) *canvas {
 	return c
 }
 
-// draw fills the units of cell (x, y) that are set in m.
+// draw paints the bitmap m in the colour fg into the terminal cell at column x and row y.
 func (c *canvas) draw(x, y int, m mask, fg rgb) {
 	for dy, row := range m {
 		for dx := range cellW {
@@ -46,7 +47,7 @@ func (c *canvas) rects(each func(fg rgb, x, y, w, h int)) {
 	}
 }
 
-// run returns the number of consecutive units of the given colour from (x, y) to the right.
+// run returns the number of consecutive pixels of colour fg, starting at pixel (x, y) and going right.
 func (c *canvas) run(x, y int, fg rgb) int {
 	n := 0
 	for x+n < c.w && c.units[y*c.w+x+n] == fg {

@@ -95,7 +95,7 @@ func marshalJSON(v any) []byte {
 	return out
 }
 
-// chaptersOf returns the names of the chapters that marks start.
+// chaptersOf returns the chapter names of those captions in marks that start a chapter.
 func chaptersOf(marks []Caption) []string {
 	var names []string
 	for _, m := range marks {

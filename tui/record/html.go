@@ -2,7 +2,7 @@ package record
 
 import (
 	"crypto/sha256"
-	_ "embed" // the page
+	_ "embed" // for the files of the HTML page
 	"encoding/base64"
 	"html/template"
 	"io"

@@ -7,7 +7,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// grid is the size of a cell in image units, at most 8 by 16.
+// grid is the width and height of a terminal cell in pixels or SVG units, at most 8 by 16.
 type grid struct{ w, h int }
 
 // mask is the bitmap of a cell. Each byte is a row, with the lowest bit on the left.
@@ -90,7 +90,7 @@ func (g grid) quadrants(r rune) mask {
 // arms holds the directions of the lines: left 1, up 2, right 4, down 8.
 var families = [...]struct {
 	forms  string
-	more   int  // extra thickness on each side, in units
+	more   int  // extra line thickness on each side, in pixels
 	hollow bool // whether it is a double line
 }{
 	{forms: "─│┌┐└┘├┤┬┴┼"},
@@ -101,7 +101,8 @@ var families = [...]struct {
 
 var arms = [...]int{5, 10, 12, 9, 6, 3, 14, 11, 13, 7, 15}
 
-// dashes describes each dashed line as a solid form and bit masks of the columns and rows to keep.
+// dashes describes each dashed box-drawing character as a solid line (form, encoded as in arms) and bit masks of the
+// pixel columns and rows that remain visible.
 var dashes = map[rune]struct {
 	form    int
 	columns uint8
@@ -135,8 +136,9 @@ func (g grid) line(r rune) (m mask, ok bool) {
 	return m, false
 }
 
-// lines draws the arms of a form with the given extra thickness. Subtracting a light form from the heavy one gives a
-// double line, even at corners and crossings.
+// lines returns the bitmap of lines from the centre of the cell to its edges. form is a bit set of directions, as in
+// arms, and more is the extra thickness in pixels. Subtracting the thin bitmap from the thick one gives a double line,
+// even at corners and crossings.
 func (g grid) lines(form, more int) mask {
 	x, y := g.w/2, g.h/2
 	m := box(x-more, y-more, x+1+more, y+1+more)

@@ -25,7 +25,8 @@ const (
 // lowCell is a shorter cell, with which 40 rows at 2x zoom fill the height of a video.
 var lowCell = grid{7, 13}
 
-// videoLayout returns the layout in which f best fills a video. The video size is an integer multiple of its size.
+// videoLayout returns the layout in which f best fills a video frame. The video's dimensions are an integer multiple of
+// the layout's.
 func videoLayout(f *frame.Frame) layout {
 	w, h := f.Size()
 	w, h = min(w, VideoColumns), min(h, VideoRows)

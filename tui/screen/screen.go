@@ -128,7 +128,8 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 // catchUp is the number of older events that a view may index per frame after the history was replaced.
 const catchUp = 4096
 
-// prefetch has the views index the events recorded since the last frame. Indexing is much cheaper than simulating.
+// prefetch lets the views index the events recorded since the last frame, so that switching to a view is fast. Indexing
+// an event is much cheaper than simulating it.
 func (s *Screen) prefetch(in *Input) {
 	n := in.End - min(in.End, s.recorded) + catchUp
 	s.recorded = in.End

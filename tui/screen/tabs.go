@@ -29,7 +29,7 @@ func (s *Screen) drawTabs(f *frame.Frame, r frame.Rect, in *Input) {
 			style = c.Follower.Solid
 		case s.showsTwo(r.W, in) && (i == 0 || i == s.second):
 			style = c.Follower.Soft
-		case in.ExternalText: // the page has tabs that are large enough for a finger
+		case in.ExternalText: // the web page shows its own tabs, which are large enough to tap
 			continue
 		case r.W < narrowWidth:
 			label = " " + string([]rune(label)[1]) + " "

@@ -34,9 +34,9 @@ type Choice struct {
 	Main bool   `json:"main,omitempty"` // whether it is a primary action, such as an answer
 
 	Place    Place  `json:"place,omitempty"`
-	Group    string `json:"group,omitempty"` // heading of the fixed group that it belongs to
-	Disabled bool   `json:"off,omitempty"`   // whether it is disabled and only explains why
-	Current  bool   `json:"on,omitempty"`    // whether its view, or the inspector, is displayed
+	Group    string `json:"group,omitempty"` // heading of the button group that the choice belongs to
+	Disabled bool   `json:"off,omitempty"`   // whether choosing it only explains why it is unavailable
+	Current  bool   `json:"on,omitempty"`    // whether the view or inspector that it opens is displayed
 	File     bool   `json:"file,omitempty"`  // whether the frontend should open a file picker
 
 	Do func() `json:"-"` // if nil, Key is pressed instead

@@ -6,9 +6,9 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// A lesson controls the contents of its cluster, including revisions, so going back in a lesson only drops the
-// connections and never restores. The learner is also watching another terminal, so nothing on screen may block a
-// request.
+// Listeners behave differently in a lesson. A lesson determines the contents of its cluster, including the revisions,
+// so seeking back only drops the client connections and never restores the cluster from a snapshot. The learner is also
+// watching etcdctl in another terminal, so nothing on screen may delay a request.
 
 // Disconnect drops all connections and attaches the listeners to s. Call it before a lesson seeks in its session.
 func (d *Listeners) Disconnect(s *session.Session) {
@@ -22,7 +22,8 @@ func (d *Listeners) Disconnect(s *session.Session) {
 // ofLesson reports whether the listeners belong to a lesson.
 func (d *Listeners) ofLesson() bool { return d != nil && d.config.Lesson }
 
-// MustRun reports whether a client is connected to a lesson, in which case time runs even if the learner has paused.
+// MustRun reports whether an external client is connected during a lesson. If so, virtual time must advance even if the
+// learner has paused.
 func (d *Listeners) MustRun() bool { return d.ofLesson() && d.server.Connected() }
 
 // HasLessonRequest reports whether a request to a lesson is pending, in which case the lesson must show its latest

@@ -38,9 +38,10 @@ type Config struct {
 	Flags  string // flags that etcdctl needs in addition to --endpoints
 	Public bool   // whether the listeners are reachable from other hosts
 
-	// ForLessons is used instead in lessons. It listens on loopback and picks other ports if the defaults are taken.
+	// ForLessons is the configuration that replaces this one during a lesson. It listens on loopback and picks other ports
+	// if the defaults are taken.
 	ForLessons *Config
-	Lesson     bool // whether this is the ForLessons of another Config
+	Lesson     bool // whether this configuration is for lessons; see ForLessons
 }
 
 // Listeners holds the gRPC listeners of the displayed session. A nil *Listeners behaves as closed: it has no

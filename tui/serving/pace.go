@@ -71,7 +71,7 @@ func allowance(w control.PendingCall) clock.Time {
 }
 
 // needsRealTime reports whether a pending request requires time to run at wall clock speed. It is false while the user
-// is viewing the past, where that would not help.
+// is viewing the past, because replaying history faster would not complete the request.
 func (d *Listeners) needsRealTime() bool {
 	if d.s.Pos() < d.s.End() {
 		return false

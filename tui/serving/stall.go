@@ -20,8 +20,8 @@ type Stall struct {
 	control.PendingCall
 	Event uint64 // event at which the request was found stalled, or 0 if there is none
 
-	at    *event.Event // that event, to detect a change of history
-	since clock.Time   // when next was first seen
+	at    *event.Event // the event with the ID Event, kept to detect a change of history
+	since clock.Time   // time at which the call in next was first seen
 	next  api.RPC      // oldest pending call
 	seen  time.Time    // when the stalled request was last seen pending
 }
@@ -67,8 +67,8 @@ func (d *Listeners) waits(call api.RPC) bool { return len(d.waiting) > 0 && d.wa
 
 var stallReasons, remedies = i18n.Texts("stall.*"), i18n.Texts("remedy.*")
 
-// Explain returns what the request was waiting for in the state at, and what the client could do about it. why is empty
-// if no cause is found.
+// Explain returns what the stalled request was waiting for, given the cluster state at, and what the client could do
+// about it. The result why is empty if no cause is found.
 func (h *Stall) Explain(l i18n.Lang, at *explain.Instant) (why, remedy string) {
 	s := explain.StallOf(at, h.Via, h.RPC)
 	why = stallReasons[string(s.Reason)].With(l, "via", i18n.Member(s.Via), "who", i18n.Member(s.Member))

@@ -74,8 +74,8 @@ var (
 	}}
 
 	// The 256-color palettes are chosen by hand, because rounding would turn pale hues gray and muted tints into saturated
-	// blocks. In the 16-color palettes several hues share a color: the terminal defines the actual values, blue is
-	// unreadable on black, and yellow, green and cyan are unreadable on white.
+	// blocks. In the 16-color palettes several hues share a color, because few of the 16 are usable: blue is unreadable on
+	// black, and yellow, green and cyan are unreadable on white.
 	indexedDarkColors = colorSpec{"252", "231", "248", "240", "16", "16", [10]hueSpec{
 		{"221", "236", "221"},
 		{"215", "236", "215"},

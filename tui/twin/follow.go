@@ -151,8 +151,8 @@ func (t *Twin) issue(o timedCommand) error {
 	return nil
 }
 
-// goTo moves the right side to the point that corresponds to event id and time at on the left side. It does not go back
-// before base, the position after its latest command.
+// goTo moves the right side to the position that corresponds to the left side's event id and virtual time at. It never
+// seeks to before base, which is the right side's position after its latest command.
 func (t *Twin) goTo(id uint64, at clock.Time, base uint64) error {
 	r, events := t.right, t.since(id, at)
 	if events == 0 && r.Pos() == base && r.Now() == at {
@@ -178,8 +178,9 @@ func (t *Twin) goTo(id uint64, at clock.Time, base uint64) error {
 	return err
 }
 
-// since counts the left side's events at time at, from the latest command up to event id. Several events can share a
-// timestamp, and identical runs must stop between the same two. A result of 0 makes goTo run all events at that time.
+// since returns the number of events that the left side ran at the virtual time at, after its latest command and up to
+// event id. Several events can share a timestamp, so goTo needs this count to stop the right side after the same event.
+// A result of 0 makes goTo run all events at that time.
 func (t *Twin) since(id uint64, at clock.Time) (n int) {
 	for ; id > 0; id-- {
 		e := t.left.Event(id)

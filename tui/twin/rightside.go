@@ -10,7 +10,7 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// undo is the name of the undo command, and of the twin call into which Parse converts it.
+// undo is the name of the undo command. Parse also uses it to name the twin call that undoes a right-only command.
 const undo = "undo"
 
 // Parse parses a command line for the session s and its twin t, which may be nil. A right-only command is resolved

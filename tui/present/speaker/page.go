@@ -19,7 +19,7 @@ type Page struct {
 	At, Of   int // slide number, from 1, and number of slides
 	Caption  string
 	Notes    []string
-	Question string // set even before the audience sees it
+	Question string // the slide's question, even if the audience cannot see it yet
 	Answers  []string
 	Votes    []int
 	Next     string // caption of the next slide
@@ -48,8 +48,8 @@ func Write(dir string, p Page) error {
 // maxPageSize limits the number of bytes read from a page file.
 const maxPageSize = 1 << 20
 
-// choose returns the page file to display, given all of them, newest first. It keeps the previous one while that
-// exists, and returns "" if there is none.
+// choose returns the page file to display. all lists the existing page files, newest first, and before is the one
+// displayed so far. It returns before if that file still exists, or else the newest file, or "" if there is none.
 func choose(all []string, before string) string {
 	switch {
 	case len(all) == 0:

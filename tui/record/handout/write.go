@@ -137,7 +137,8 @@ func (w *writer) choices(s *lessons.Step, works []bool) {
 	w.why()
 }
 
-// mistakes writes, for the teacher, the hint for each known mistake that fits. It reports whether it wrote any.
+// mistakes writes the hint for each known mistake of step s whose choices satisfy fits, prefixed with mark. It writes
+// only on the teacher's sheet, and reports whether it wrote any hint.
 func (w *writer) mistakes(s *lessons.Step, mark string, fits func(picks []string) bool) (some bool) {
 	for _, m := range s.Mistakes {
 		picks := picked(m.Commands)

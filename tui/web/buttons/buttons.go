@@ -167,7 +167,8 @@ func (s *State) fold(p *screentext.Page) {
 		}
 		c := screentext.Choice{Text: s.text("more." + name), File: name == "file"}
 		switch {
-		case name == "inspect": // in a lesson, its key continues instead
+		// Call Inspect directly, because in a lesson the inspector's key continues the lesson instead.
+		case name == "inspect":
 			c.Do = s.Inspect
 		case !c.File:
 			c.Key = s.Key(name).Key
