@@ -52,7 +52,7 @@ func (a *App) Appearance() (*theme.Theme, i18n.Lang) { return &a.look.theme, a.l
 // available colors.
 func (a *App) SetProfile(p colorprofile.Profile) {
 	if a.dirty = true; a.look.chosen {
-		a.look.setTheme(a.opt.Theme.For(p, a.opt.Theme.Dark))
+		a.look.setTheme(a.opt.Theme.ForTerminal(p, a.opt.Theme.Dark))
 		return
 	}
 	a.look.setTheme(theme.Choose(a.opt.Env, p, a.look.theme.Dark))

@@ -90,7 +90,7 @@ func (c *playClock) nextTick() (at time.Time, due bool) {
 	} else {
 		c.lastFrame = time.Time{}
 	}
-	if serveAt, ok := c.app.server.listeners.Due(c.advancing(), c.shown); ok && (!due || serveAt.Before(at)) {
+	if serveAt, ok := c.app.server.listeners.NextWakeup(c.advancing(), c.shown); ok && (!due || serveAt.Before(at)) {
 		return serveAt, true
 	}
 	return at, due

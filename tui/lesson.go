@@ -94,7 +94,7 @@ func (l *lessonMode) showEffects() {
 		c.playFrom(from)
 	}
 	if len(segments) > 0 && c.player.Playing() {
-		c.player.Narrate(segments)
+		c.player.SetSegments(segments)
 	}
 }
 

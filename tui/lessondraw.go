@@ -53,10 +53,10 @@ func (l *lessonMode) style() lessonpage.Style {
 		Detached: a.web.externalText,
 	}
 	if line := l.player.View().ShellLine; line != "" && !a.Playing() {
-		style.Shell.Line, style.Shell.Ports = a.server.listeners.AddEndpoint(line)
+		style.Shell.Line, style.Shell.Listening = a.server.listeners.AddEndpoint(line)
 	}
 	if l.next != nil {
-		style.Next = l.next.Title.In(a.look.lang)
+		style.NextTitle = l.next.Title.In(a.look.lang)
 	}
 	return style
 }

@@ -161,7 +161,7 @@ func (m *menu) openReview() {
 		defer m.saveProgress()
 		return m.progress.Grade(r, answer, time.Now())
 	}
-	(&dialog.Review{Host: m.app.dialogHost(), Due: m.due, Grade: grade, Live: m.app.atHome}).Ask()
+	(&dialog.Review{Host: m.app.dialogHost(), Due: m.due, Grade: grade, Live: m.app.atHome}).ShowNext()
 }
 
 func (m *menu) saveProgress() {

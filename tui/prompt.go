@@ -65,7 +65,7 @@ func (p *prompt) submit() {
 	if p.Label == "" {
 		v := p.app.session.View()
 		line = strings.TrimLeft(line, ":： ") // lessons print a colon before commands
-		line = fullwidth.Line(p.app.server.listeners.StripEndpoint(line), len(v.Members), v.LeaderID())
+		line = fullwidth.NormalizeLine(p.app.server.listeners.StripEndpoint(line), len(v.Members), v.LeaderID())
 	}
 	if line == "" {
 		p.Open = false
@@ -74,7 +74,7 @@ func (p *prompt) submit() {
 	p.AddHistory(line)
 	switch {
 	case p.Label == breakPrompt:
-		p.submitBreakpoint(fullwidth.Predicate(line))
+		p.submitBreakpoint(fullwidth.NormalizePredicate(line))
 	case p.Label == answerPrompt:
 		if !p.rejectCommand(line) {
 			p.Open = false

@@ -35,7 +35,7 @@ func (r *responses) await(ops api.OpRange, fromKey bool) {
 func (r *responses) show(v *state.View, n *notices, width int) {
 	for _, out := range r.etcdctl.Print(v) {
 		n.info("$ " + out.Command)
-		printed := frame.Fold(strings.Split(strings.TrimSuffix(out.Text, "\n"), "\n"), width-4)
+		printed := frame.WrapOutput(strings.Split(strings.TrimSuffix(out.Text, "\n"), "\n"), width-4)
 		n.lines = append([]string{n.text}, printed...)
 	}
 	r.pending = slices.DeleteFunc(r.pending, func(p pendingRequest) bool {

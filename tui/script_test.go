@@ -241,7 +241,7 @@ func words(m *App) string {
 	var folded, tabs []string
 	for _, c := range p.Choices {
 		mark := "  "
-		if c.Main {
+		if c.Primary {
 			mark = "* "
 		}
 		if c.Place == screentext.Folded {
@@ -258,7 +258,7 @@ func words(m *App) string {
 		if c.Disabled {
 			mark = "- "
 		}
-		if where := c.Group + string(c.Place); where != "" && c.Place != screentext.Drawn {
+		if where := c.Group + string(c.Place); where != "" && c.Place != screentext.InFrame {
 			mark += where + ": "
 		}
 		say(mark, strings.TrimSpace(fmt.Sprintf("[%s] %s  %s", c.Key, c.Text, c.Note)))

@@ -91,8 +91,8 @@ func (w *webController) buttonState() *buttons.State {
 	b := &buttons.State{
 		Lang: a.look.lang, Lesson: a.lesson() != nil, FreePlay: a.UserSession() != nil && !a.twin.active(),
 		Running: a.clock.animating(), Bookings: w.booking(),
-		Selected: memberName(selected), Down: selected != raft.None && !f.view().Members[selected-1].Up,
-		Write: f.putLabel(), Read: w.read, PowerOff: w.powerOff, DemoAction: w.demoAction(),
+		Selected: memberName(selected), SelectedDown: selected != raft.None && !f.view().Members[selected-1].Up,
+		WriteLabel: f.putLabel(), Read: w.read, PowerOff: w.powerOff, DemoAction: w.demoAction(),
 		Tabs: w.tabs(), Inspecting: a.twin.focusedPanel().Inspecting(), Inspect: a.display.toggleInspector,
 		Key: func(name string) screentext.KeyHint { return keyBar{a}.offer(a.keys.named(name)) },
 	}

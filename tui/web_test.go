@@ -17,7 +17,7 @@ func TestTapsAreKeys(t *testing.T) {
 				return len(s.m.session.CommandEvents()), s.m.session.EventHash()
 			}
 			for i, c := range s.m.ScreenText().Choices {
-				if c.Main || s.m.clock.scripted() {
+				if c.Primary || s.m.clock.scripted() {
 					take(s, c, i)
 					break
 				}

@@ -28,7 +28,7 @@ func (a *App) ScreenText() (p screentext.Page) {
 	}
 	if a.prompt.Open {
 		p.Prompt, p.FoldLabels = a.prompt.ScreenText(a.canvas()), nil
-		p.Choices = screentext.Keys(a.look.t("dialog.prompt-keys"))
+		p.Choices = screentext.ParseKeys(a.look.t("dialog.prompt-keys"))
 		p.PlaceAsOverlay()
 	}
 	p.Lines = append(p.Lines, a.web.noticeLines()...)
@@ -56,7 +56,7 @@ func (w *webController) page() (p screentext.Page) {
 	case top != nil:
 		p = top.ScreenText(&a.dialogs, a.canvas())
 		if p.PlaceAsOverlay(); a.atHome() && len(a.dialogs) == 1 {
-			p.AddChoices(buttons.File(a.look.lang))
+			p.AddChoices(buttons.OpenFileButton(a.look.lang))
 		}
 	case a.driver.active() && a.driver.Choices != nil:
 		p.Choices = a.driver.Choices()

@@ -51,7 +51,7 @@ func (a *app) certCommand() *cobra.Command {
 			_, err := fmt.Fprintln(a.out, frame.SafeLines(i18n.Text("serve.cert-made").With(a.uiLang(),
 				"dir", dir, "days", certDays, "hosts", strings.Join(names, " "),
 				"serve", "etcdscope serve --tls "+shellwords.Quote(dir),
-				"command", serving.Example([]string{"https://127.0.0.1:2379"}, clientFlags(dir)))))
+				"command", serving.ExampleCommand([]string{"https://127.0.0.1:2379"}, clientFlags(dir)))))
 			return err
 		},
 	}

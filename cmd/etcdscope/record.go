@@ -84,7 +84,7 @@ func (r *recordCmd) start(args []string) error {
 		return err
 	}
 	m.Resize(r.w, r.h)
-	options := record.Options{Scheme: paper(o.Theme), Title: title, Lang: o.Lang, At: r.at}
+	options := record.Options{Scheme: paper(o.Theme), Title: title, Lang: o.Lang, MarkName: r.at}
 	return errors.Join(r.record(files, nil, m, options), m.Close())
 }
 

@@ -153,9 +153,9 @@ func (a *Confirm) Draw(s *Screen, r frame.Rect) {
 
 // ScreenText implements Dialog.
 func (a *Confirm) ScreenText(_ *Stack, s *Screen) screentext.Page {
-	keys := screentext.Keys(s.text("dialog.yes-no"))
+	keys := screentext.ParseKeys(s.text("dialog.yes-no"))
 	for i := range keys {
-		keys[i].Main = true
+		keys[i].Primary = true
 	}
 	return screentext.Page{Text: a.Text, Choices: keys}
 }

@@ -211,12 +211,12 @@ func (g *Glossary) Draw(s *Screen, r frame.Rect) {
 
 // ScreenText implements Dialog. The terms that were on screen come first, with their definitions.
 func (g *Glossary) ScreenText(st *Stack, s *Screen) screentext.Page {
-	p := screentext.Page{Title: s.text("dialog.words"), Choices: screentext.Keys(s.text("dialog.text-close"))}
+	p := screentext.Page{Title: s.text("dialog.words"), Choices: screentext.ParseKeys(s.text("dialog.text-close"))}
 	opens := func(i int) func() { return func() { g.Click(st, regionConcept, i) } }
 	for i, c := range g.Shown() {
 		word := screentext.Choice{Text: c.In(s.Lang).Word, Do: opens(i)}
 		if i < len(g.here) && g.Query == "" {
-			word.Main, word.Note = true, c.In(s.Lang).Definition
+			word.Primary, word.Note = true, c.In(s.Lang).Definition
 		}
 		p.Choices = append(p.Choices, word)
 	}

@@ -89,7 +89,7 @@ func (d *GlossaryEntry) ScreenText(st *Stack, s *Screen) screentext.Page {
 		opens := func() { d.Click(st, regionConcept, i) }
 		p.Choices = append(p.Choices, screentext.Choice{Text: c.In(s.Lang).Word, Do: opens})
 	}
-	p.Choices = append(p.Choices, screentext.Keys(s.text("dialog.meaning-keys"))...)
+	p.Choices = append(p.Choices, screentext.ParseKeys(s.text("dialog.meaning-keys"))...)
 	return p
 }
 

@@ -145,7 +145,7 @@ func (h *Help) Draw(s *Screen, r frame.Rect) {
 
 // ScreenText implements Dialog.
 func (h *Help) ScreenText(_ *Stack, s *Screen) screentext.Page {
-	p, group := screentext.Page{Title: h.Title, Choices: screentext.Keys(s.text("dialog.text-close"))}, ""
+	p, group := screentext.Page{Title: h.Title, Choices: screentext.ParseKeys(s.text("dialog.text-close"))}, ""
 	for _, e := range h.matches() {
 		if e.group != group {
 			group = e.group

@@ -98,11 +98,11 @@ func (l *List) ScreenText(st *Stack, s *Screen) screentext.Page {
 	}
 	for i, c := range l.Choices {
 		p.Choices = append(p.Choices, screentext.Choice{
-			Text: c.Mark + c.Name, Note: c.Note, Main: true, Do: func() { l.Click(st, regionChoice, i) },
+			Text: c.Mark + c.Name, Note: c.Note, Primary: true, Do: func() { l.Click(st, regionChoice, i) },
 		})
 	}
 	if !l.StayOpen {
-		p.Choices = append(p.Choices, screentext.Keys(s.text("dialog.text-close"))...)
+		p.Choices = append(p.Choices, screentext.ParseKeys(s.text("dialog.text-close"))...)
 	}
 	return p
 }

@@ -162,7 +162,7 @@ func (p *Partition) ScreenText(st *Stack, s *Screen) screentext.Page {
 			Text: s.text("dialog.cut-move", "n", raft.ID(i+1)), Do: func() { p.Click(st, regionGroup, i) },
 		})
 	}
-	page.Choices = append(page.Choices, screentext.Keys(s.text("dialog.cut-keys"))...)
+	page.Choices = append(page.Choices, screentext.ParseKeys(s.text("dialog.cut-keys"))...)
 	return page
 }
 

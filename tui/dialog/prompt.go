@@ -187,7 +187,7 @@ func (p *Prompt) complete(l i18n.Lang, v *state.View, by int) {
 		stem := string([]rune(p.Value())[:p.Position()])
 		options := p.completions(v, stem)
 		if len(options) == 0 {
-			stem = fullwidth.Predicate(stem) // retry with full-width characters converted to ASCII
+			stem = fullwidth.NormalizePredicate(stem) // retry with full-width characters converted to ASCII
 			options = p.completions(v, stem)
 		}
 		if len(options) == 0 {
@@ -227,7 +227,7 @@ func (p *Prompt) label(s *Screen) string {
 // ScreenText returns the prompt's label, line and help as text.
 func (p *Prompt) ScreenText(s *Screen) *screentext.Prompt {
 	help, bad := p.Help(s.Lang)
-	return &screentext.Prompt{Label: p.label(s), Value: p.Value(), Help: help, Bad: bad}
+	return &screentext.Prompt{Label: p.label(s), Value: p.Value(), Help: help, IsError: bad}
 }
 
 // Draw draws the label, the line and the cursor in r.
@@ -253,7 +253,7 @@ func (p *Prompt) Draw(s *Screen, r frame.Rect) {
 }
 
 // TypedSpec returns the Spec of the command in line, which may contain full-width characters.
-func TypedSpec(line string) *command.Spec { return command.SpecOf(fullwidth.Predicate(line)) }
+func TypedSpec(line string) *command.Spec { return command.SpecOf(fullwidth.NormalizePredicate(line)) }
 
 // DrawHelp draws the result of Help in r.
 func (p *Prompt) DrawHelp(s *Screen, r frame.Rect) {

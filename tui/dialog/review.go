@@ -15,8 +15,8 @@ type Review struct {
 	Live  func() bool // reports whether the simulation keeps running
 }
 
-// Ask opens the next due question, or shows a notice if there is none.
-func (v *Review) Ask() {
+// ShowNext opens the next due question, or shows a notice if there is none.
+func (v *Review) ShowNext() {
 	due := v.Due()
 	if len(due) == 0 {
 		v.Notify(v.Message("review.all-done"))
@@ -25,7 +25,7 @@ func (v *Review) Ask() {
 	r := due[0]
 	l := &List{
 		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Intro: []string{r.Question.Text.In(v.lang()), ""},
-		Reopen: v.Ask,
+		Reopen: v.ShowNext,
 	}
 	for i, o := range r.Question.Options {
 		answer := string(rune('a' + i))
@@ -47,12 +47,12 @@ func (v *Review) askKnown(r lessons.ReviewItem) {
 		return func() {
 			v.Grade(r, answer)
 			v.Close()
-			v.Ask()
+			v.ShowNext()
 		}
 	}
 	v.Open(&List{
 		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Intro: []string{r.Question.Text.In(v.lang()), right, ""},
-		Reopen: v.Ask, Choices: []Choice{
+		Reopen: v.ShowNext, Choices: []Choice{
 			{Name: v.Message("review.knew-it"), Do: grade(right)}, {Name: v.Message("review.did-not-know"), Do: grade("")},
 		},
 	})
@@ -66,9 +66,9 @@ func (v *Review) graded(r lessons.ReviewItem, answer string) {
 	if !f.Correct {
 		above = append(above, v.verdict(true, f.Expected, f.ExpectedReason))
 	}
-	next := func() { v.Close(); v.Ask() }
+	next := func() { v.Close(); v.ShowNext() }
 	v.Open(&List{
-		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Intro: append(above, ""), Reopen: v.Ask,
+		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Intro: append(above, ""), Reopen: v.ShowNext,
 		Choices: []Choice{{Name: v.Message("menu.go-on"), Do: next}},
 	})
 }

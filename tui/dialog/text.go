@@ -72,7 +72,7 @@ func (t *Text) Draw(s *Screen, r frame.Rect) {
 
 // ScreenText implements Dialog.
 func (t *Text) ScreenText(_ *Stack, s *Screen) screentext.Page {
-	p := screentext.Page{Title: t.Title, Choices: screentext.Keys(s.text("dialog.text-close"))}
+	p := screentext.Page{Title: t.Title, Choices: screentext.ParseKeys(s.text("dialog.text-close"))}
 	for line := range strings.SplitSeq(t.Body, "\n") {
 		if line != "" {
 			p.Lines = append(p.Lines, screentext.Line{Text: line})

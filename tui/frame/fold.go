@@ -2,9 +2,9 @@ package frame
 
 import "strings"
 
-// Fold fits lines of output into width cells. A box-drawn table that is too wide is split by columns into several
+// WrapOutput fits lines of output into width cells. A box-drawn table that is too wide is split by columns into several
 // tables, each of which repeats the first column. Other lines are wrapped.
-func Fold(lines []string, width int) []string {
+func WrapOutput(lines []string, width int) []string {
 	if len(lines) == 0 || width < 2 || !strings.HasPrefix(lines[0], "┌") {
 		return Wrap(strings.Join(lines, "\n"), width)
 	}

@@ -29,10 +29,10 @@ func Narrow(r rune) rune {
 	return r
 }
 
-// Line normalizes a command line. It converts spaces and the quotes around arguments to ASCII, as well as every token
-// that the parser would otherwise reject, so keys and values stay as typed. nodes and leader are passed to
+// NormalizeLine normalizes a command line. It converts spaces and the quotes around arguments to ASCII, as well as
+// every token that the parser would otherwise reject, so keys and values stay as typed. nodes and leader are passed to
 // [command.Parse].
-func Line(line string, nodes int, leader uint64) string {
+func NormalizeLine(line string, nodes int, leader uint64) string {
 	runes := narrowQuotes([]rune(line))
 	for {
 		var parseErr *errdefs.CommandError
@@ -51,8 +51,8 @@ func Line(line string, nodes int, leader uint64) string {
 	return string(all)
 }
 
-// Predicate normalizes a predicate by converting everything outside string literals to ASCII.
-func Predicate(source string) string {
+// NormalizePredicate normalizes a predicate by converting everything outside string literals to ASCII.
+func NormalizePredicate(source string) string {
 	runes := narrowQuotes([]rune(source))
 	narrow(runes, 0, len(runes))
 	return string(runes)

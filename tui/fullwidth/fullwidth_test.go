@@ -17,10 +17,10 @@ func TestTyped(t *testing.T) {
 		var b strings.Builder
 		for _, line := range strings.Split(d.Input, "\n") {
 			if d.Cmd == "predicate" {
-				b.WriteString(Predicate(line) + "\n")
+				b.WriteString(NormalizePredicate(line) + "\n")
 				continue
 			}
-			typed := Line(line, 5, 2)
+			typed := NormalizeLine(line, 5, 2)
 			b.WriteString(typed)
 			if _, err := command.Parse(typed, 5, 2); err != nil {
 				b.WriteString("\n  " + i18n.Error(i18n.English, err))
@@ -36,9 +36,9 @@ func TestValidLineIsUnchanged(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		value := rapid.StringOfN(rapid.RuneFrom([]rune("ab，。！１ｗ你好")), 1, 9, -1).Draw(t, "value")
 		line := "put " + value + " " + value
-		if got := Line(line, 5, 2); got != line {
+		if got := NormalizeLine(line, 5, 2); got != line {
 			t.Fatalf("%q became %q", line, got)
 		}
-		Line(rapid.String().Draw(t, "any"), 5, 2)
+		NormalizeLine(rapid.String().Draw(t, "any"), 5, 2)
 	})
 }

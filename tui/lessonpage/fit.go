@@ -131,7 +131,7 @@ func (n *Page) ScreenText() (lines []screentext.Line, choices []screentext.Choic
 	for i := range n.blocks {
 		b := &n.blocks[i]
 		if b.isKey() {
-			choices = append(choices, screentext.Choice{Key: b.mark, Text: b.text, Main: b.rank == rankEssential})
+			choices = append(choices, screentext.Choice{Key: b.mark, Text: b.text, Primary: b.rank == rankEssential})
 			continue
 		}
 		lines = append(lines, screentext.Line{Kind: b.kind, Mark: b.mark, Text: b.text})

@@ -19,7 +19,7 @@ type Style struct {
 	Lang          i18n.Lang
 	Playing       bool   // whether a playback is running, during which its outcome is hidden
 	QuestionShown bool   // whether the open question is already displayed elsewhere
-	Next          string // title of the next lesson
+	NextTitle     string // title of the next lesson
 	NoKeys        bool   // whether viewers have no keyboard, as in a recording
 	Detached      bool   // whether the page is rendered outside the frame, as on the web
 	Shell         Shell
@@ -60,7 +60,7 @@ func New(v *lessons.PlayerView, s Style) *Page {
 			n.mark(rankEssential, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Choice.In(s.Lang))
 		}
 	case v.Failure.Failed():
-		n.add(rankEssential, screentext.Bad, Failure(&v.Failure, s))
+		n.add(rankEssential, screentext.Bad, FailureMessage(&v.Failure, s))
 	case v.Met:
 		n.addResult(v)
 	default:
@@ -145,8 +145,8 @@ func (n *Page) addTask(v *lessons.PlayerView) {
 func (n *Page) addResult(v *lessons.PlayerView) {
 	if v.Kind == lessons.KindDemo {
 		n.add(rankEssential, screentext.Strong, v.Explain.In(n.Lang))
-		if n.Next != "" {
-			n.key(rankEssential, screentext.Plain, "enter", n.text("lesson-page.next-lesson")+n.Next)
+		if n.NextTitle != "" {
+			n.key(rankEssential, screentext.Plain, "enter", n.text("lesson-page.next-lesson")+n.NextTitle)
 		}
 		n.key(rankEssential, screentext.Plain, "p", n.text("lesson-page.take-over"))
 		return
@@ -209,8 +209,8 @@ func (n *Page) sentence(answer, reason string) string {
 // end adds the lesson's summary and the keys to continue.
 func (n *Page) end(v *lessons.PlayerView) {
 	n.add(rankEssential, screentext.Plain, v.End.In(n.Lang))
-	if n.Next != "" {
-		n.key(rankEssential, screentext.Strong, "enter", n.Next)
+	if n.NextTitle != "" {
+		n.key(rankEssential, screentext.Strong, "enter", n.NextTitle)
 	}
 	n.key(rankCount, screentext.Faint, "o", n.text("lesson-page.all-lessons"))
 	if !v.InPractice.Empty() {
@@ -218,7 +218,7 @@ func (n *Page) end(v *lessons.PlayerView) {
 	}
 }
 
-// Failure returns a message that explains why the step can no longer succeed and how to retry.
-func Failure(f *lessons.Failure, m Style) string {
+// FailureMessage returns a message that explains why the step can no longer succeed and how to retry.
+func FailureMessage(f *lessons.Failure, m Style) string {
 	return f.Text.In(m.Lang) + m.text("lesson-page.undo-replay")
 }

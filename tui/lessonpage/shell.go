@@ -8,13 +8,13 @@ import (
 
 // Shell is the etcdctl command that a lesson expects next.
 type Shell struct {
-	Line  string // command line, or "" if the lesson expects none
-	Ports bool   // whether the cluster listens on ports, so that the command can be typed in another terminal
+	Line      string // command line, or "" if the lesson expects none
+	Listening bool   // whether the cluster listens on ports, so that the command can be typed in another terminal
 }
 
 // where returns the instruction for where to type the command.
 func (m Style) where() string {
-	if m.Shell.Ports {
+	if m.Shell.Listening {
 		return m.text("lesson-page.type-there")
 	}
 	return m.text("lesson-page.type-here")
@@ -45,7 +45,7 @@ func (n *Page) shell(v *lessons.PlayerView) {
 	case n.Detached:
 		n.add(rankEssential, screentext.Strong, "`"+n.Shell.Line+"`")
 		n.add(rankEssential, screentext.Plain, n.where())
-	case n.Shell.Ports && v.Step == 1 && v.Used == 0:
+	case n.Shell.Listening && v.Step == 1 && v.Used == 0:
 		n.add(rankQuestion, screentext.Faint, n.text("lesson-page.get-etcdctl"))
 	}
 }

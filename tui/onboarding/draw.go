@@ -74,12 +74,12 @@ func (t *tour) choices() (all []screentext.Choice) {
 		if t.step().predicts {
 			label = i18n.Member(raft.ID(key[0] - '0'))
 		}
-		all = append(all, screentext.Choice{Key: key, Text: label, Main: true})
+		all = append(all, screentext.Choice{Key: key, Text: label, Primary: true})
 	}
 	if t.offersMenu() {
-		all = append(all, screentext.Choice{Key: "enter", Text: i18n.Text("onboarding.next").In(l), Main: true})
+		all = append(all, screentext.Choice{Key: "enter", Text: i18n.Text("onboarding.next").In(l), Primary: true})
 	}
-	return append(all, screentext.Keys(i18n.Text("onboarding.keys").In(l))...)
+	return append(all, screentext.ParseKeys(i18n.Text("onboarding.keys").In(l))...)
 }
 
 // drawKeyBar draws the keys that the current step accepts and the hint for leaving the onboarding. It draws nothing if

@@ -170,10 +170,10 @@ func (t *repl) narrow(line string) string {
 	if t.s != nil {
 		nodes, leader = len(t.s.View().Members), t.s.View().LeaderID()
 	}
-	if line = fullwidth.Line(line, nodes, leader); typedCommand(line) {
+	if line = fullwidth.NormalizeLine(line, nodes, leader); typedCommand(line) {
 		return line
 	}
-	return fullwidth.Predicate(line) // a shortcut, an answer or a built-in
+	return fullwidth.NormalizePredicate(line) // a shortcut, an answer or a built-in
 }
 
 func typedCommand(line string) bool {

@@ -26,8 +26,8 @@ type demo struct {
 // minHold is the extra time for which a segment's last frame stays visible after the caption's reading time.
 const minHold = 1200 * time.Millisecond
 
-// Narrate divides the playback that has just started into segments, of which there must be at least one.
-func (p *Player) Narrate(segments []lessons.SegmentView) { p.startSegment(segments, 0) }
+// SetSegments divides the playback that has just started into segments, of which there must be at least one.
+func (p *Player) SetSegments(segments []lessons.SegmentView) { p.startSegment(segments, 0) }
 
 func (p *Player) startSegment(segments []lessons.SegmentView, i int) {
 	p.demo, p.end, p.elapsed = demo{segments: segments, current: i}, segments[i].EndTime, 0

@@ -36,11 +36,11 @@ func (p *Presenter) choices() (all []screentext.Choice) {
 	_, lang := p.m.Appearance()
 	if q := p.scene().Question; q != nil && p.asked {
 		for i, text := range q.Answers {
-			all = append(all, screentext.Choice{Key: string(rune('a' + i)), Text: text.In(lang), Main: true})
+			all = append(all, screentext.Choice{Key: string(rune('a' + i)), Text: text.In(lang), Primary: true})
 		}
 	}
-	keys := screentext.Keys(i18n.Text("talk.keys").In(lang))
-	keys[0].Main = true
+	keys := screentext.ParseKeys(i18n.Text("talk.keys").In(lang))
+	keys[0].Primary = true
 	return append(all, keys...)
 }
 

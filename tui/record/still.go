@@ -7,8 +7,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// MarkNotFoundError is returned by a single-frame Writer if the mark named in Options.At did not occur. Known lists the
-// marks that did.
+// MarkNotFoundError is returned by a single-frame Writer if the mark named in Options.MarkName did not occur. Known
+// lists the marks that did.
 type MarkNotFoundError struct {
 	Name  string
 	Known []string
@@ -46,7 +46,7 @@ func NewText(w io.Writer, o Options) Writer {
 func (s *stillEncoder) writeBatch(m *batch) error {
 	s.names = append(s.names, chaptersOf(m.marks)...)
 	for _, mark := range m.marks {
-		if !s.found && mark.Name != "" && mark.Name == s.o.At {
+		if !s.found && mark.Name != "" && mark.Name == s.o.MarkName {
 			s.found = true
 			s.kept.CopyFrom(&m.frame)
 			if words := mark.Text.In(s.o.Lang); words != "" {
@@ -60,8 +60,8 @@ func (s *stillEncoder) writeBatch(m *batch) error {
 func (s *stillEncoder) end(m *batch) error {
 	f := &s.kept
 	if !s.found {
-		if s.o.At != "" {
-			return MarkNotFoundError{s.o.At, s.names}
+		if s.o.MarkName != "" {
+			return MarkNotFoundError{s.o.MarkName, s.names}
 		}
 		f = &m.frame
 	}

@@ -30,8 +30,8 @@ type Caption struct {
 
 // Options configures a Writer.
 type Options struct {
-	Scheme ColorScheme
-	Title  string    // one-sentence description of the content
-	Lang   i18n.Lang // caption language, for formats that hold only one
-	At     string    // name of the mark whose frame a still image shows; empty for the last frame
+	Scheme   ColorScheme
+	Title    string    // one-sentence description of the content
+	Lang     i18n.Lang // caption language, for formats that hold only one
+	MarkName string    // name of the mark whose frame a still image shows; empty for the last frame
 }

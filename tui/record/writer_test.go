@@ -35,7 +35,7 @@ func TestWriters(t *testing.T) {
 			if tag := ""; d.MaybeScanArgs(t, "lang", &tag) {
 				o.Lang, _ = locale.Parse(tag)
 			}
-			d.MaybeScanArgs(t, "at", &o.At)
+			d.MaybeScanArgs(t, "at", &o.MarkName)
 			var out strings.Builder
 			if err := play(t, kinds[d.Cmd](&out, o), d.Input); err != nil {
 				return "error: " + err.Error()

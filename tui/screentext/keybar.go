@@ -29,9 +29,9 @@ func AddKeyRegion(f *frame.Frame, r frame.Rect, key string) {
 // keySeparator separates the items in a line of key hints.
 const keySeparator = "   "
 
-// Keys parses a line of key hints into choices. Items are separated by three spaces, and each is a key, a space and a
-// label.
-func Keys(line string) (all []Choice) {
+// ParseKeys parses a line of key hints into choices. Items are separated by three spaces, and each is a key, a space
+// and a label.
+func ParseKeys(line string) (all []Choice) {
 	for part := range strings.SplitSeq(line, keySeparator) {
 		if key, text, ok := strings.Cut(part, " "); ok && IsKey(key) {
 			all = append(all, Choice{Key: key, Text: text})
@@ -49,7 +49,7 @@ func IsKey(s string) bool {
 	return utf8.RuneCountInString(s) == 1 && s[0] < utf8.RuneSelf
 }
 
-// DrawKeys draws a line of key hints (see [Keys]) and makes its keys clickable.
+// DrawKeys draws a line of key hints (see [ParseKeys]) and makes its keys clickable.
 func DrawKeys(f *frame.Frame, r frame.Rect, st frame.Style, line string) {
 	f.TextIn(r, frame.Left, st, line)
 	x := r.X

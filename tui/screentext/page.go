@@ -28,30 +28,30 @@ type Line struct {
 
 // Choice is an action that is available to the user.
 type Choice struct {
-	Key  string `json:"key,omitempty"` // Bubble Tea key name; empty if only Do applies
-	Text string `json:"text"`
-	Note string `json:"note,omitempty"` // longer description
-	Main bool   `json:"main,omitempty"` // whether it is a primary action, such as an answer
+	Key     string `json:"key,omitempty"` // Bubble Tea key name; empty if only Do applies
+	Text    string `json:"text"`
+	Note    string `json:"note,omitempty"` // longer description
+	Primary bool   `json:"main,omitempty"` // whether it is a primary action, such as an answer
 
-	Place    Place  `json:"place,omitempty"`
-	Group    string `json:"group,omitempty"` // heading of the button group that the choice belongs to
-	Disabled bool   `json:"off,omitempty"`   // whether choosing it only explains why it is unavailable
-	Current  bool   `json:"on,omitempty"`    // whether the view or inspector that it opens is displayed
-	File     bool   `json:"file,omitempty"`  // whether the frontend should open a file picker
+	Place    Placement `json:"place,omitempty"`
+	Group    string    `json:"group,omitempty"` // heading of the button group that the choice belongs to
+	Disabled bool      `json:"off,omitempty"`   // whether choosing it only explains why it is unavailable
+	Current  bool      `json:"on,omitempty"`    // whether the view or inspector that it opens is displayed
+	File     bool      `json:"file,omitempty"`  // whether the frontend should open a file picker
 
 	Do func() `json:"-"` // if nil, Key is pressed instead
 }
 
-// Place specifies where a choice is displayed. The zero value is the main list.
-type Place string
+// Placement specifies where a choice is displayed. The zero value is the main list.
+type Placement string
 
 // Special places for choices.
 const (
-	Folded Place = "folded" // hidden until the More button is pressed
-	Back   Place = "back"   // always visible; returns to the main view
-	Tab    Place = "tab"    // in the row of views, which only small screens show
-	Tool   Place = "tool"   // in the row that operates the current view, which only small screens show
-	Drawn  Place = "drawn"  // in a list that the frame also draws, unless the frontend renders the text
+	Folded  Placement = "folded" // hidden until the More button is pressed
+	Back    Placement = "back"   // always visible; returns to the main view
+	Tab     Placement = "tab"    // in the row of views, which only small screens show
+	Tool    Placement = "tool"   // in the row that operates the current view, which only small screens show
+	InFrame Placement = "drawn"  // in a list that the frame also draws, unless the frontend renders the text
 )
 
 // FoldLabels holds the labels of the buttons that show and hide the Folded choices.
@@ -80,19 +80,19 @@ func (p *Page) PlaceAsOverlay() {
 	for i := range p.Choices {
 		switch c := &p.Choices[i]; c.Key {
 		case "esc":
-			c.Place, c.Main = Back, false
+			c.Place, c.Primary = Back, false
 		case "":
-			c.Place = Drawn
+			c.Place = InFrame
 		}
 	}
 }
 
 // Prompt is the state of a text input.
 type Prompt struct {
-	Label string `json:"label"`
-	Value string `json:"value"`
-	Help  string `json:"help"`
-	Bad   bool   `json:"bad,omitempty"` // whether Help is an error message
+	Label   string `json:"label"`
+	Value   string `json:"value"`
+	Help    string `json:"help"`
+	IsError bool   `json:"bad,omitempty"` // whether Help is an error message
 }
 
 // Kind is the role of a line, which determines its style.

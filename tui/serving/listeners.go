@@ -133,9 +133,9 @@ func (d *Listeners) Serve(s *session.Session, now time.Time) (restored int64, er
 // idleInterval is how often Serve is due when nothing happens, so that displayed waiting times keep counting.
 const idleInterval = 200 * time.Millisecond
 
-// Due returns when Serve should next be called and, if running is set, when virtual time should next advance. shown is
-// the displayed virtual time. due is false if d is nil.
-func (d *Listeners) Due(running bool, shown clock.Time) (at time.Time, due bool) {
+// NextWakeup returns when Serve should next be called and, if running is set, when virtual time should next advance.
+// shown is the displayed virtual time. due is false if d is nil.
+func (d *Listeners) NextWakeup(running bool, shown clock.Time) (at time.Time, due bool) {
 	switch {
 	case d == nil:
 		return at, false

@@ -142,7 +142,7 @@ func (d *Listeners) portList() string {
 // example returns a sample etcdctl command. It names only one endpoint, to stay short.
 func (d *Listeners) example() string {
 	all := known(d.server.Endpoints())
-	return Example(all[:min(1, len(all))], d.config.Flags)
+	return ExampleCommand(all[:min(1, len(all))], d.config.Flags)
 }
 
 func known(endpoints []string) []string {
@@ -152,8 +152,8 @@ func known(endpoints []string) []string {
 // defaultEndpoint is the endpoint that etcdctl uses by default.
 const defaultEndpoint = "http://127.0.0.1:2379"
 
-// Example returns a sample etcdctl command for the given endpoints and flags.
-func Example(endpoints []string, flags string) string {
+// ExampleCommand returns a sample etcdctl command for the given endpoints and flags.
+func ExampleCommand(endpoints []string, flags string) string {
 	words := []string{"etcdctl"}
 	if list := strings.Join(known(endpoints), ","); list != defaultEndpoint {
 		words = append(words, "--endpoints", strings.ReplaceAll(list, "http://", ""))
@@ -171,7 +171,7 @@ func Welcome(l i18n.Lang, endpoints []string, o *Config) string {
 	for i, endpoint := range endpoints {
 		fmt.Fprintf(&b, "  %s  %s\n", i18n.Member(raft.ID(i+1)), cmp.Or(endpoint, i18n.Text("serve.no-port-yet")[l]))
 	}
-	fmt.Fprintf(&b, "%s\n  %s", i18n.Text("serve.type")[l], Example(endpoints, o.Flags))
+	fmt.Fprintf(&b, "%s\n  %s", i18n.Text("serve.type")[l], ExampleCommand(endpoints, o.Flags))
 	if o.Public {
 		b.WriteString("\n" + i18n.Text("serve.public-warning")[l])
 	}

@@ -6,8 +6,8 @@ import (
 	"github.com/charmbracelet/colorprofile"
 )
 
-// Lookup returns a function like os.Getenv that reads from environ, a list of "name=value" strings.
-func Lookup(environ []string) func(string) string {
+// GetenvFunc returns a function like os.Getenv that reads from environ, a list of "name=value" strings.
+func GetenvFunc(environ []string) func(string) string {
 	return func(name string) string {
 		for i := len(environ) - 1; i >= 0; i-- {
 			if v, ok := strings.CutPrefix(environ[i], name+"="); ok {

@@ -34,8 +34,8 @@ func Probe(out io.Writer) (probing io.Writer, wrapped bool) {
 	return &prober{file: f}, true
 }
 
-// Wide reports whether the cursor column in the reply to the probe shows that the characters were drawn wide.
-func Wide(column int) bool { return column != probeWidth }
+// IsWide reports whether the cursor column in the reply to the probe shows that the characters were drawn wide.
+func IsWide(column int) bool { return column != probeWidth }
 
 // prober inserts the probe into the output once.
 type prober struct {

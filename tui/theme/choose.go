@@ -17,7 +17,7 @@ func Choose(env func(string) string, profile colorprofile.Profile, darkBackgroun
 		profile = colorprofile.ASCII
 	}
 	name := byBackground(darkBackground)
-	th := build(name, darkBackground, colorprofile.TrueColor).For(profile, darkBackground)
+	th := build(name, darkBackground, colorprofile.TrueColor).ForTerminal(profile, darkBackground)
 	if term := env("TERM"); term == "dumb" || term == "linux" || !unicodeLocale(env) {
 		th = th.WithASCII()
 	}

@@ -44,7 +44,7 @@ func forms(t *testing.T) []Theme {
 			t.Fatal(err)
 		}
 		for _, profile := range profiles {
-			out = append(out, th.For(profile, true), th.For(profile, false))
+			out = append(out, th.ForTerminal(profile, true), th.ForTerminal(profile, false))
 		}
 	}
 	return out

@@ -47,10 +47,10 @@ func (t Theme) WithASCII() Theme {
 	return t
 }
 
-// For adapts the theme to a terminal's color profile and background, keeping its glyphs. It falls back to the 256-color
-// palette, ansi16 or mono if the terminal has too few colors. darkBackground selects the variant of ansi16 and
-// contrast; it does not affect the dark and light themes.
-func (t Theme) For(profile colorprofile.Profile, darkBackground bool) Theme {
+// ForTerminal adapts the theme to a terminal's color profile and background, keeping its glyphs. It falls back to the
+// 256-color palette, ansi16 or mono if the terminal has too few colors. darkBackground selects the variant of ansi16
+// and contrast; it does not affect the dark and light themes.
+func (t Theme) ForTerminal(profile colorprofile.Profile, darkBackground bool) Theme {
 	name, dark := t.Name, darkBackground
 	if name == "dark" || name == "light" {
 		dark = t.Dark

@@ -76,17 +76,17 @@ func TestForKeepsWhatTheUserAskedFor(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	th := light.WithASCII().For(colorprofile.ANSI256, true)
+	th := light.WithASCII().ForTerminal(colorprofile.ANSI256, true)
 	if th.Name != "light" || th.Dark || !th.Glyph.ASCII {
 		t.Errorf("light in 256 colours became %s, dark %v, ASCII %v", th.Name, th.Dark, th.Glyph.ASCII)
 	}
 	if n, ok := th.Colors.Leader.Text.FG.Index(); !ok || n < 16 {
 		t.Errorf("the leader's colour %x is not one of the 240 fixed ones", th.Colors.Leader.Text.FG)
 	}
-	if th = light.For(colorprofile.ANSI, true); th.Name != "ansi16" || th.Dark {
+	if th = light.ForTerminal(colorprofile.ANSI, true); th.Name != "ansi16" || th.Dark {
 		t.Errorf("light in 16 colours became %s, dark %v", th.Name, th.Dark)
 	}
-	if th = light.For(colorprofile.NoTTY, true); th.Name != "mono" {
+	if th = light.ForTerminal(colorprofile.NoTTY, true); th.Name != "mono" {
 		t.Errorf("light without colours became %s", th.Name)
 	}
 }

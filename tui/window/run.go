@@ -14,7 +14,7 @@ import (
 // Run runs the application on a terminal until the user quits. in and out must be a terminal.
 func Run(o tui.Options, in io.Reader, out io.Writer, environ []string) error {
 	if o.Env == nil {
-		o.Env = terminal.Lookup(environ)
+		o.Env = terminal.GetenvFunc(environ)
 	}
 	m, err := tui.New(o)
 	if err != nil {

@@ -137,7 +137,7 @@ func (w *window) View() tea.View {
 
 // handleProbe handles the reply to the width probe, and switches to ASCII if the terminal draws the glyphs wide.
 func (w *window) handleProbe(column int) {
-	if w.probing && terminal.Wide(column) {
+	if w.probing && terminal.IsWide(column) {
 		w.loop.Do(func(m *tui.App) {
 			w.needsClear = true // the current contents are misaligned
 			m.UseASCII()

@@ -13,8 +13,8 @@ import (
 	"etcdscope/tui/record"
 )
 
-// Rate is the number of frames per second.
-const Rate = 30
+// FrameRate is the number of frames per second.
+const FrameRate = 30
 
 // Director drives a tui.App and records its frames.
 type Director struct {
@@ -66,7 +66,7 @@ func (d *Director) reportProgress(done, of int) {
 }
 
 // now returns the duration recorded so far.
-func (d *Director) now() time.Duration { return time.Duration(d.n) * time.Second / Rate }
+func (d *Director) now() time.Duration { return time.Duration(d.n) * time.Second / FrameRate }
 
 // capture records the current screen for one frame.
 func (d *Director) capture() {
@@ -80,7 +80,7 @@ func (d *Director) capture() {
 // playToEnd records the current animation until it ends.
 func (d *Director) playToEnd() {
 	d.capture()
-	for d.err == nil && d.m.Advance(time.Second/Rate) {
+	for d.err == nil && d.m.Advance(time.Second/FrameRate) {
 		d.capture()
 		d.updateCaption()
 	}
@@ -105,7 +105,7 @@ func (d *Director) read(texts ...i18n.String) {
 		if !seen {
 			first, d.since[text] = d.n, d.n
 		}
-		need += max(0, i18n.ReadingTime(text)-time.Duration(d.n-first)*time.Second/Rate)
+		need += max(0, i18n.ReadingTime(text)-time.Duration(d.n-first)*time.Second/FrameRate)
 	}
 	d.hold(need)
 }
@@ -156,7 +156,7 @@ func (d *Director) run(from uint64) {
 		return
 	}
 	begins := d.m.Session().Now()
-	for d.err == nil && d.m.Session().Now() < end && d.m.Advance(time.Second/Rate) {
+	for d.err == nil && d.m.Session().Now() < end && d.m.Advance(time.Second/FrameRate) {
 		d.capture()
 		d.updateCaption()
 		d.reportProgress(int(d.m.Session().Now()-begins), int(end-begins)+1)

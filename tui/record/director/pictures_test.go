@@ -53,7 +53,7 @@ func TestReadmePictures(t *testing.T) {
 					says = s.Caption[i18n.English]
 				}
 			}
-			w := p.make(&file, record.Options{Scheme: record.Dark, Title: says, Lang: i18n.English, At: p.mark})
+			w := p.make(&file, record.Options{Scheme: record.Dark, Title: says, Lang: i18n.English, MarkName: p.mark})
 			if err := New(m, i18n.English, w).PlayPresentation(presenter(t, m, script.Text)); err != nil {
 				t.Fatal(err)
 			}
@@ -109,7 +109,8 @@ func still(t *testing.T, l *lessons.Lesson) []byte {
 	if l.Kind != lessons.KindDemo {
 		at += "?"
 	}
-	if err := New(m, i18n.English, record.NewPNG(&file, record.Options{Scheme: record.Dark, At: at})).Play(); err != nil {
+	options := record.Options{Scheme: record.Dark, MarkName: at}
+	if err := New(m, i18n.English, record.NewPNG(&file, options)).Play(); err != nil {
 		t.Fatal(err)
 	}
 	return file.Bytes()

@@ -20,9 +20,9 @@ type State struct {
 	Running  bool // whether the simulation is running
 	Bookings bool // whether writes are presented as seat bookings
 
-	Selected string // name of the selected member, or ""
-	Down     bool   // whether the selected member is down
-	Write    string // the key bar's label for a write
+	Selected     string // name of the selected member, or ""
+	SelectedDown bool   // whether the selected member is down
+	WriteLabel   string // the key bar's label for a write
 
 	KeyHints   []screentext.KeyHint                 // keys that the lesson or view currently suggests
 	Key        func(name string) screentext.KeyHint // returns the hint for a named key binding
@@ -95,11 +95,11 @@ var lessonKeys = []string{"continue", "hint", "show-me", "replay-step", "run", "
 
 // freePlayButtons returns the buttons of free play. A disabled button explains why it is disabled.
 func (s *State) freePlayButtons() []screentext.Choice {
-	write, read := s.button("put", s.Write), screentext.Choice{Text: s.text("buttons.read"), Do: s.Read}
-	if s.Write == s.text("notice.write") { // the label names no member
+	write, read := s.button("put", s.WriteLabel), screentext.Choice{Text: s.text("buttons.read"), Do: s.Read}
+	if s.WriteLabel == s.text("notice.write") { // the label names no member
 		write.Text = s.text("buttons.write")
 	}
-	switch asked := s.Selected != "" && !s.Down; {
+	switch asked := s.Selected != "" && !s.SelectedDown; {
 	case asked && s.Bookings:
 		read.Text = s.text("buttons.read-seat-at", "who", s.Selected)
 	case asked:
@@ -109,7 +109,7 @@ func (s *State) freePlayButtons() []screentext.Choice {
 	}
 	// Power off applies to all members, because newcomers cannot tell "power off n1" from "kill n1".
 	kill, power := s.button("crash", ""), screentext.Choice{Text: s.text("buttons.power-all"), Do: s.PowerOff}
-	if s.Down {
+	if s.SelectedDown {
 		kill = s.button("restart", "")
 	}
 	asks := []screentext.Choice{write, read, s.button("why", "")}
@@ -183,8 +183,8 @@ func (s *State) fold(p *screentext.Page) {
 	}
 }
 
-// File returns the button that opens a file, for pages without a More button.
-func File(l i18n.Lang) screentext.Choice {
+// OpenFileButton returns the button that opens a file, for pages without a More button.
+func OpenFileButton(l i18n.Lang) screentext.Choice {
 	return screentext.Choice{Text: i18n.Text("more.file").In(l), File: true}
 }
 

@@ -50,7 +50,7 @@ var outputs = []struct {
 func (s *subject) record(l i18n.Lang) ([][]byte, error) {
 	files, writers := make([]bytes.Buffer, len(outputs)), record.MultiWriter{}
 	for i, part := range outputs {
-		o := record.Options{Scheme: record.Dark, Title: s.Title.In(l), Lang: l, At: s.mark}
+		o := record.Options{Scheme: record.Dark, Title: s.Title.In(l), Lang: l, MarkName: s.mark}
 		writers = append(writers, part.make(&files[i], o))
 	}
 	err := s.play(l, writers)
