@@ -20,8 +20,8 @@ type Action interface {
 	Do(*Cluster, *event.Event) // executes the action and records its changes in the event
 }
 
-// The following checks are for implementations of Action. Commands may come from untrusted files, so no argument can be
-// assumed to be in range.
+// The Check methods in this file help implementations of Action to validate their arguments. Commands may come from
+// untrusted files, so no argument can be assumed to be in range.
 
 // CheckMembers returns an error unless every ID is that of an existing member.
 func (c *Cluster) CheckMembers(ids []raft.ID) error {
@@ -33,8 +33,9 @@ func (c *Cluster) CheckMembers(ids []raft.ID) error {
 	return c.checkIDs(ids...)
 }
 
-// Eligible returns the members for which reject returns no reason. If any member is rejected it also returns an error,
-// unless ids lists the whole cluster and at least one member is eligible.
+// Eligible returns the members of ids that a command can act on: those for which reject returns an empty reason. A
+// rejected member also causes an error, except that a command for the whole cluster skips rejected members as long as
+// one member is eligible.
 func (c *Cluster) Eligible(
 	ids []raft.ID, reject func(*state.MemberView) errdefs.Reason,
 ) (eligible []raft.ID, err error) {
@@ -118,7 +119,7 @@ func (c *Cluster) recordChange(x fault.Change, e *event.Event) {
 	e.AddChange(x)
 }
 
-// attribute makes e an event of the affected member, if there is exactly one.
+// attribute sets e's member to the member that the command affected, if the command affected exactly one.
 func (c *Cluster) attribute(ids []raft.ID, e *event.Event) {
 	if len(ids) == 1 {
 		e.Member, e.Incarnation = ids[0], c.member(ids[0]).Incarnation()

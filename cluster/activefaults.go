@@ -54,8 +54,8 @@ func (c *Cluster) activeFaults() fault.List {
 	return v.Faults()
 }
 
-// recordFaults attributes to the command e every fault that is new or has a different argument than in before.
-// Comparing the two lists spares each kind of fault from recording its own origin.
+// recordFaults updates the list of active faults after the command event e. A fault that is not in the list before, or
+// whose argument has changed, is marked as injected by e. This spares each kind of fault from recording its own origin.
 func (c *Cluster) recordFaults(before fault.List, e *event.Event) {
 	after := c.activeFaults()
 	for i := range after {

@@ -13,8 +13,9 @@ import (
 	"etcdscope/raft"
 )
 
-// prepareBootstrap decides how a member without a WAL starts, and returns an error if it may not, as etcd's bootstrap
-// does before it creates a data directory. It reports whether the member starts a different cluster.
+// prepareBootstrap decides whether a member without a WAL bootstraps a cluster or joins one, as etcd does before
+// creating a data directory. It reports whether the member bootstraps a cluster other than the simulated one, and
+// returns an error if the member is not allowed to start.
 func (c *Cluster) prepareBootstrap(opts *control.StartOptions, m *server.Server) (newCluster bool, err error) {
 	switch token := c.newClusterToken(opts, m); {
 	case !m.WALMissing():
@@ -42,9 +43,9 @@ func (c *Cluster) initialClusterState(opts *control.StartOptions, id raft.ID) st
 	return cmp.Or(opts.State, fallback)
 }
 
-// newClusterToken returns the token of the different cluster that m would bootstrap, or "" if it would not. A member
-// that was added later is not in this cluster's initial membership, so starting it as "new" also creates a different
-// cluster.
+// newClusterToken returns the cluster token with which m would bootstrap a separate cluster, or "" if m would be part
+// of the simulated cluster. A member that was added after bootstrap is not in the initial membership, so starting such
+// a member with the state "new" also creates a separate cluster.
 func (c *Cluster) newClusterToken(opts *control.StartOptions, m *server.Server) string {
 	switch {
 	case !m.WALMissing():

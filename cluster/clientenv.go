@@ -42,7 +42,7 @@ func (s clientEnv) IsServing(id raft.ID) bool { return s.cluster.selectable(id) 
 // Leader returns the ID of the leader, or raft.None.
 func (s clientEnv) Leader() raft.ID { return s.cluster.leader() }
 
-// TimeoutError returns the timeout error that o's endpoint would report for it.
+// TimeoutError returns the error that the member serving o would report if o timed out now.
 func (s clientEnv) TimeoutError(o *api.Op) string {
 	return s.cluster.member(o.Via).TimeoutError(&o.Request, o.CallTime)
 }

@@ -36,7 +36,7 @@ type Cluster struct {
 	proposals    proposalRing         // maps recent log entries to client operations
 	terms        state.CommittedTerms // terms of the committed entries
 	milestones   milestoneState
-	faults       fault.List                  // faults active after the last command; the only record of the generic ones
+	faults       fault.List                  // faults active after the last command; generic faults are stored only here
 	externalURLs [config.MaxNodes + 1]string // peer URLs with which external clients added members
 
 	dropped, duplicated, delivered uint64
@@ -125,7 +125,8 @@ func (c *Cluster) finish(e *event.Event) {
 // dispatch executes a scheduled event. It returns false if the event was stale or deferred, so that nothing happened.
 func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 	if cl := c.clients.PausedRecipient(it); cl != nil {
-		if !c.stale(it) { // Next may discard stale events, so keeping one would depend on whether it was called
+		// Next discards stale events. Discard them here too, so that the queue does not depend on calls to Next.
+		if !c.stale(it) {
 			cl.Defer(c.now, it)
 		}
 		return false
@@ -223,8 +224,8 @@ func (c *Cluster) opFinished(op api.OpID) bool {
 	return o == nil || o.State != api.OpPending
 }
 
-// sweepTimeouts is called when an operation ends. It removes the timeouts of finished operations from the queue, which
-// every clone has to copy. To amortize the scan, it waits until many have accumulated.
+// sweepTimeouts removes the timeouts of finished operations from the event queue, to keep the queue cheap to clone. It
+// is called whenever an operation ends, but scans the queue only after many operations have ended.
 func (c *Cluster) sweepTimeouts() {
 	if c.completedOps++; c.completedOps < sweepThreshold || c.completedOps < c.queue.Len()/2 {
 		return

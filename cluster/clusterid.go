@@ -21,8 +21,8 @@ func (c *Cluster) foreign(m *server.Server) bool {
 	return m.ClusterID() != c.origin.ClusterID(c.config.Seed)
 }
 
-// newOrigin describes the cluster that member id bootstraps with its own token. Its --initial-cluster flag lists the
-// existing members, so it needs their votes.
+// newOrigin describes the separate cluster that member id bootstraps when started with a different cluster token. The
+// member's --initial-cluster flag lists the existing members, so it cannot elect itself without their votes.
 func (c *Cluster) newOrigin(token string, id raft.ID) *server.Origin {
 	conf := c.conf()
 	all := slices.Concat(conf.Voters, conf.VotersOutgoing, conf.Learners, []raft.ID{id})

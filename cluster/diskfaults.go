@@ -63,7 +63,7 @@ func (c *Cluster) SlowDisks(ids []raft.ID, file string, by clock.Time, e *event.
 func (c *Cluster) Wipe(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.Wiped, Members: ids}, e)
 	for _, id := range ids {
-		c.member(id).SetOrigin(c.origin) // a foreign cluster ID goes with the data
+		c.member(id).SetOrigin(c.origin) // a wiped member no longer belongs to a foreign cluster
 		c.member(id).Wipe(e)
 	}
 }

@@ -159,7 +159,7 @@ func (c *Cluster) connected(a, b raft.ID) bool {
 		!c.clusterIDMismatch(c.member(a).ClusterID(), c.member(b).ClusterID())
 }
 
-// appendTrace returns have followed by more, allocated from the arena.
+// appendTrace returns the concatenation of the trace events in have and more, stored in c.traceArena.
 func (c *Cluster) appendTrace(have, more []raft.TraceEvent) []raft.TraceEvent {
 	if len(c.traceArena)+len(have)+len(more) > cap(c.traceArena) {
 		c.traceArena = make([]raft.TraceEvent, 0, 1024+len(have)+len(more))

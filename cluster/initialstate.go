@@ -69,8 +69,8 @@ var unreachableReasons = [...]errdefs.Reason{
 	reachable.ImpossibleCommit: errdefs.StateBadCommit, reachable.ImpossibleLeader: errdefs.StateNoLeader,
 }
 
-// errUnreachable returns an error that explains why s is unreachable. Its hint holds the arguments in which the nearest
-// reachable state differs.
+// errUnreachable returns an error that explains why no execution of Raft can reach s. The error's hint lists the
+// command arguments to change in order to get the nearest reachable state.
 func errUnreachable(s *control.InitialState) error {
 	f, near := reachable.Explain(s.Members)
 	r := &errdefs.CommandError{

@@ -59,8 +59,8 @@ func invalidRequests(id raft.ID) []api.Body {
 		&api.MemberSet{}, &api.MemberSet{Voters: []raft.ID{id}}, &api.MemberList{},
 		&api.Lock{}, &api.Elect{TTL: -1}, &api.Observe{},
 	}
-	for verb := range api.AuthVerb(20) {
-		all = append(all, &api.Auth{Verb: verb, User: "root"})
+	for verb := range api.AuthMethod(20) {
+		all = append(all, &api.Auth{Method: verb, User: "root"})
 	}
 	return all
 }

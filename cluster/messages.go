@@ -16,7 +16,7 @@ import (
 func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 	msg := it.Msg
 	m := c.member(msg.To)
-	e.Member, e.Incarnation, e.Op, e.Causes[0] = m.ID(), m.Incarnation(), msg.Op, msg.SentBy
+	e.Member, e.Incarnation, e.Op, e.Causes[0] = m.ID(), m.Incarnation(), msg.Op, msg.SendEvent
 	switch {
 	case it.Delivery == transport.DroppedByCut || c.net.Link(msg.From, msg.To).Cut:
 		e.Note.Code = event.LinkCut
@@ -80,8 +80,8 @@ func (c *Cluster) appendSent(e *event.Event, msg *transport.Message) {
 	e.Sent = c.sentArena[start:len(c.sentArena):len(c.sentArena)]
 }
 
-// opOf returns the client operation to which a message belongs: that of its last entry, or of the request that it
-// responds to.
+// opOf returns the client operation to which a message belongs: the operation that proposed the message's last entry,
+// or the operation of the message being responded to.
 func (c *Cluster) opOf(msg *raft.Message) api.OpID {
 	switch {
 	case len(msg.Entries) > 0 && msg.Type == raft.MsgApp:
@@ -117,7 +117,8 @@ func (c *Cluster) reportLoss(msg *transport.Message, rejected bool, by uint64) {
 	}
 }
 
-// misaddressed reports whether the sender has only peer URLs for the receiver on which it does not listen.
+// misaddressed reports whether the sender cannot reach the receiver because all the peer URLs that the sender has for
+// the receiver are wrong.
 func (c *Cluster) misaddressed(msg *transport.Message) bool {
 	m := c.member(msg.From)
 	if !m.Up() {

@@ -8,8 +8,9 @@ import (
 	"etcdscope/raft"
 )
 
-// milestoneState remembers which milestones have been reported, so that a second member doing the same thing is not
-// one. It is for presentation only: it does not affect the simulation and is not hashed.
+// milestoneState remembers which milestones (events at which "next" and "prev" stop) have occurred, so that a second
+// member doing the same thing does not count as another milestone. The state is for presentation only: it does not
+// affect the simulation and is not hashed.
 type milestoneState struct {
 	applied raft.Index // highest index that any member has applied
 	term    raft.Term  // highest term in which a leader has committed
@@ -102,8 +103,8 @@ func (c *Cluster) isNewCommit(f *raft.TraceEvent) bool {
 	return false
 }
 
-// isNewCampaign reports whether a campaign is the first for its term, or the first to pass the pre-vote phase, and has
-// not already been reported for this member.
+// isNewCampaign reports whether member m's campaign is a milestone. That is the case if m is the first member to
+// campaign for the term, or the first to become a candidate in it. Each member has at most one such milestone per term.
 func (c *Cluster) isNewCampaign(m *server.Server, f *raft.TraceEvent) bool {
 	if more := len(c.members) - len(c.milestones.campaigns); more > 0 {
 		c.milestones.campaigns = append(c.milestones.campaigns, make([]campaignState, more)...)

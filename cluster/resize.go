@@ -43,8 +43,8 @@ func (c *Cluster) resize(n int) {
 	}
 }
 
-// growForStart creates the next member if ids names it. This allows starting a member that was never added, which then
-// fails as it would in etcd.
+// growForStart creates a new member if ids contains the next unused ID. This lets the user start a member that was
+// never added to the cluster, and see the start fail as it would in etcd.
 func (c *Cluster) growForStart(ids []raft.ID) {
 	for _, id := range ids {
 		if int(id) == len(c.members)+1 && id <= config.MaxNodes {
@@ -116,7 +116,9 @@ func (c *Cluster) sendRequest(a *control.ClientAction, e *event.Event) {
 		numbered, next := *add, *a
 		numbered.ID = c.nextMemberID()
 		next.Body, a = &numbered, &next
-		if a.External() { // an external client cannot know the simulated addresses, so adopt its URL
+		// An external client cannot know the simulated addresses, so the new member listens on the URL that the client
+		// gave.
+		if a.External() {
 			c.externalURLs[numbered.ID] = add.Addr
 		}
 	}

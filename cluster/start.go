@@ -61,9 +61,9 @@ func (c *Cluster) start(opts *control.StartOptions, m *server.Server, e *event.E
 	}
 }
 
-// CheckStart returns the members that can be started with opts, or an error. A member that is being restored cannot,
-// because its files are incomplete. If ids names the next unused ID, CheckStart creates that member; Do removes it
-// again if the command is rejected.
+// CheckStart returns the members of ids that can be started with opts, or an error. A member that is being restored
+// cannot be started, because its files are incomplete. If ids contains the next unused ID, CheckStart creates that
+// member; Do removes the member again if the command is rejected.
 func (c *Cluster) CheckStart(ids []raft.ID, opts *control.StartOptions) (eligible []raft.ID, err error) {
 	c.growForStart(ids)
 	eligible, err = c.Eligible(ids, func(m *state.MemberView) errdefs.Reason {

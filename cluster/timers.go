@@ -18,7 +18,7 @@ func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
 			m.Campaign(e)
 			continue
 		}
-		// An event describes one member, so each campaign gets its own.
+		// An event belongs to a single member, so schedule a separate event for this member's campaign.
 		c.after(0, event.ScheduledEvent{
 			Task: event.Task{Kind: event.DeferredCommand, Cause: e.ID}, Member: id, Incarnation: m.Incarnation(),
 		})
@@ -70,7 +70,8 @@ func (c *Cluster) SetWallClock(ids []raft.ID, e *event.Event) {
 	e.Note.Code = event.WallClockSet
 }
 
-// timers returns the running non-leaders among only, and the fewest ticks left on any of their timers, but at least 2.
+// timers returns the running non-leaders in the list only (or in the cluster, if the list is empty). It also returns
+// the fewest ticks left on any of their election timers, but at least 2.
 func (c *Cluster) timers(only []raft.ID) (ms []*server.Server, least int) {
 	least = c.config.Timing.ElectionMax
 	for _, m := range c.members {

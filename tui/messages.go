@@ -19,7 +19,7 @@ func (m messages) selectNext() {
 	flights := a.session.View().InFlight
 	next := slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID > a.display.selection.Message })
 	f := &flights[max(next, 0)]
-	a.display.selection = view.Selection{Kind: view.Message, Message: f.ID, Event: f.SentBy}
+	a.display.selection = view.Selection{Kind: view.Message, Message: f.ID, Event: f.SendEvent}
 	summary := i18n.Message(a.look.lang, f.Message)
 	a.notices.info(fmt.Sprintf("#%d %s %c %s", f.ID, summary, a.look.theme.Glyph.Request, i18n.Member(f.To)))
 }

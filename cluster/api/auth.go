@@ -5,12 +5,12 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// AuthVerb identifies an RPC of etcd's Auth service.
-type AuthVerb uint8
+// AuthMethod identifies an RPC of etcd's Auth service.
+type AuthMethod uint8
 
 // The RPCs of the Auth service.
 const (
-	AuthEnable AuthVerb = iota + 1
+	AuthEnable AuthMethod = iota + 1
 	AuthDisable
 	AuthStatus
 	UserAdd
@@ -29,8 +29,8 @@ const (
 	Authenticate // sent only by external clients; simulated clients authenticate implicitly
 )
 
-// authVerbs holds the etcdctl command for each verb.
-var authVerbs = [...]string{
+// authMethods holds the etcdctl command for each AuthMethod.
+var authMethods = [...]string{
 	AuthEnable: "auth enable", AuthDisable: "auth disable", AuthStatus: "auth status",
 	UserAdd: "user add", UserDelete: "user delete", UserGet: "user get", UserList: "user list",
 	UserPasswd: "user passwd", UserGrantRole: "user grant-role", UserRevokeRole: "user revoke-role",
@@ -40,21 +40,21 @@ var authVerbs = [...]string{
 }
 
 // String returns the etcdctl command, such as "user add".
-func (v AuthVerb) String() string {
-	if int(v) < len(authVerbs) {
-		return authVerbs[v]
+func (v AuthMethod) String() string {
+	if int(v) < len(authMethods) {
+		return authMethods[v]
 	}
 	return "?"
 }
 
 // readOnly reports whether the RPC leaves users and roles unchanged.
-func (v AuthVerb) readOnly() bool {
+func (v AuthMethod) readOnly() bool {
 	return v == AuthStatus || v == UserGet || v == UserList || v == RoleGet || v == RoleList || v == Authenticate
 }
 
-// Auth is a request to the Auth service. Verb determines which fields are used.
+// Auth is a request to the Auth service. Method determines which fields are used.
 type Auth struct {
-	Verb       AuthVerb
+	Method     AuthMethod
 	User, Role string
 	Password   string
 	NoPassword bool
@@ -62,10 +62,10 @@ type Auth struct {
 	Access     auth.Access
 	Key, End   []byte // key range of a permission, as in mvcc.Store.Range
 
-	PartOfEnable bool        // whether this request is one of the steps of "auth enable"
-	Partial      *AuthResult // UserGet with Detail: the results collected so far
+	PartOfEnable  bool        // whether this request is one of the steps of "auth enable"
+	PartialResult *AuthResult // UserGet with Detail: the results collected so far
 }
 
 func (a *Auth) traits() Traits {
-	return Traits{Kind: opcode.ClientAuth, Mode: Proposal, Mutates: !a.Verb.readOnly(), Key: a.Key, End: a.End}
+	return Traits{Kind: opcode.ClientAuth, Mode: Proposal, Mutates: !a.Method.readOnly(), Key: a.Key, End: a.End}
 }

@@ -32,13 +32,13 @@ type LockState uint8
 const (
 	LockGrantingLease      LockState = iota + 1 // requesting the session's lease
 	LockEnqueuing                               // creating its key
-	LockFindingPredecessor                      // looking for the key that precedes its own
-	LockWaiting                                 // waiting for that key to be deleted
+	LockFindingPredecessor                      // looking for the key that precedes its own in the queue
+	LockWaiting                                 // waiting for the preceding key to be deleted
 	LockVerifying                               // checking that its own key still exists
 	LockHeld                                    // believes that it holds the lock or is the leader
 	LockReleasing                               // deleting its key and revoking its lease
 	LockReleased                                // released the lock
-	LockLost                                    // held the lock and has learned that it lost it
+	LockLost                                    // held the lock, and has since learned of losing it
 	LockFailed                                  // failed without ever holding the lock
 	LockObserving                               // observing the leader of an election
 )
@@ -89,14 +89,14 @@ const (
 	StepGrantLease                // grant the session's lease
 	StepKeepAlive                 // keep the lease alive
 	StepEnqueue                   // create the contender's key in a transaction
-	StepFindPredecessor           // get the key that precedes it
-	StepWatchPredecessor          // wait for that key to be deleted
+	StepFindPredecessor           // get the key that precedes the contender's key
+	StepWatchPredecessor          // wait for the preceding key to be deleted
 	StepVerifyKey                 // check that the contender's key still exists
 	StepDeleteKey                 // delete the contender's key
 	StepRevokeLease               // revoke the session's lease
 	StepProclaim                  // store a new value under the contender's key
 	StepGetLeader                 // get the key of the election's current leader
-	StepWatchLeader               // watch that key, or wait for a first candidate
+	StepWatchLeader               // watch the leader's key, or wait for a first candidate
 )
 
 // TxnIfOwner returns a transaction that executes op only if the contender's key still has its original create revision,

@@ -55,11 +55,11 @@ func (a *Caller) HealthInterval(t *config.Timing) clock.Time {
 	return 5 * t.Ticks(t.ElectionMin)
 }
 
-// Salt returns a value to mix into the random numbers that a member generates for an external client, so that they are
-// not repeated even after history is rewound. It is 0 for a simulated client.
+// Salt returns a value to mix into the random numbers that a member generates for an external client, so that the
+// client never sees the same numbers twice, even after history is rewound. It returns 0 for a simulated client.
 //
-// An Authenticate request has no token yet, so the gRPC server puts a secret in that field. This prevents anyone from
-// deriving the issued token from the seed.
+// The salt depends on the caller's Token. An Authenticate request has no token yet, so the gRPC server stores a secret
+// in Token. This prevents anyone from deriving the issued token from the seed.
 func (a *Caller) Salt() uint64 {
 	if !a.External() {
 		return 0

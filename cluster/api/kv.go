@@ -17,7 +17,7 @@ type Put struct {
 	PatternLen  int    // if not 0, the value is its first PatternLen bytes repeated
 
 	LockTag string     // tag of the lock or election under which the put is made
-	Holder  *Contender // client's view of that lock when it sent the put
+	Holder  *Contender // state of the lock LockTag, as the client knew it when sending the put
 	Fenced  bool       // whether the put applies only while Holder's key exists
 }
 

@@ -65,8 +65,10 @@ type Op struct {
 	Parent    OpID       // lock or election of which this is a step, or 0
 	Contender *Contender // progress of a lock, election or observer
 
-	Step          LockStep   // purpose of this operation within Parent
-	Owner         *int       // copy-on-write marker: only the clients that own it may append to Received in place
+	Step LockStep // purpose of this operation within Parent
+	// Owner is a copy-on-write token. Only the copy of the client state that holds the same pointer may append to
+	// Received in place; a clone must copy the slice first.
+	Owner         *int
 	NextKeepAlive clock.Time // time at which a keep-alive sends its next request
 	Deadline      clock.Time // time at which a keep-alive gives up
 }

@@ -83,7 +83,7 @@ const LeaveJoint = "member leave-joint"
 func RequestName(b Body) string {
 	switch b := b.(type) {
 	case *Auth:
-		return b.Verb.String()
+		return b.Method.String()
 	case *MemberSet:
 		if len(b.Voters) == 0 {
 			return LeaveJoint

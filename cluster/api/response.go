@@ -124,6 +124,6 @@ type Response struct {
 	Hash           mvcc.RevisionHash
 	Token          string  // auth token issued by Authenticate
 	Leader         raft.ID // leader that confirmed a linearizable read
-	LeaseRead      bool    // whether that leader relied on its lease instead of a quorum
+	LeaseRead      bool    // whether Leader relied on its lease instead of a quorum check
 	Result
 }

@@ -29,13 +29,13 @@ type ServeMode uint8
 
 // The modes in which requests are served.
 const (
-	ClientSide   ServeMode = iota // by the client, through other requests: locks and elections
-	Proposal                      // through the Raft log; the member responds after applying the entry
+	ClientSide   ServeMode = iota // the client builds the request from other requests (locks, elections)
+	Proposal                      // the member proposes a log entry and responds after applying it
 	ConfChange                    // like Proposal, but the entry is a configuration change
-	LeaderOnly                    // by the leader, which alone tracks lease expiry
-	Linearizable                  // by the member, once it has applied up to the leader's read index
-	Local                         // by the member alone, from its local state
-	Streaming                     // by the member, as a stream of responses: a watch
+	LeaderOnly                    // the leader serves the request, because only it tracks lease expiry
+	Linearizable                  // the member responds once it has applied the leader's read index
+	Local                         // the member responds from its local state
+	Streaming                     // the member sends a stream of responses (a watch)
 )
 
 // readMode returns the mode of a serializable or linearizable read.

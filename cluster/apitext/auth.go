@@ -11,7 +11,7 @@ import (
 
 // authText returns etcdctl's output for an Auth request, on one line.
 func authText(a *api.Auth, result *api.AuthResult) string {
-	switch a.Verb {
+	switch a.Method {
 	case api.AuthEnable:
 		return "Authentication Enabled"
 	case api.AuthDisable:

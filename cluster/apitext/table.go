@@ -47,7 +47,7 @@ func Table(ops []*api.Op) [][]string {
 			return memberTable(first.Members)
 		}
 	case *api.Auth:
-		if done && b.Verb == api.RoleGet {
+		if done && b.Method == api.RoleGet {
 			return permissionTable(first.Auth.Permissions)
 		}
 	}

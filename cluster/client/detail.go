@@ -16,16 +16,16 @@ func (c *Clients) detailNext(i int, r *api.Response, e *event.Event) bool {
 		return false
 	}
 	next, known := *req, api.AuthResult{}
-	if req.Verb == api.UserGet {
+	if req.Method == api.UserGet {
 		known = *r.Auth
 	} else {
-		known = *req.Partial
+		known = *req.PartialResult
 		known.Roles = append(slices.Clip(known.Roles), api.RoleResult{Name: req.Role, Permissions: r.Auth.Permissions})
 	}
 	more := len(known.Roles) < len(known.Names)
-	next.Verb, next.Role, next.Partial = api.UserGet, "", &known
+	next.Method, next.Role, next.PartialResult = api.UserGet, "", &known
 	if more {
-		next.Verb, next.Role = api.RoleGet, known.Names[len(known.Roles)]
+		next.Method, next.Role = api.RoleGet, known.Names[len(known.Roles)]
 	}
 	c.Update(i, func(o *api.Op) { o.Body = &next })
 	if more {

@@ -12,17 +12,17 @@ import (
 func (c *Clients) enableNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
 	req, ok := o.Body.(*api.Auth)
-	if !ok || req.Verb != api.AuthEnable && !req.PartOfEnable {
+	if !ok || req.Method != api.AuthEnable && !req.PartOfEnable {
 		return false
 	}
-	next := api.Auth{Verb: api.AuthEnable}
-	switch verb := req.Verb; {
+	next := api.Auth{Method: api.AuthEnable}
+	switch verb := req.Method; {
 	case verb == api.AuthEnable && r.Err == auth.ErrRootRoleNotExist.Error():
-		next = api.Auth{Verb: api.RoleAdd, Role: auth.Root, PartOfEnable: true}
+		next = api.Auth{Method: api.RoleAdd, Role: auth.Root, PartOfEnable: true}
 	case verb == api.AuthEnable || r.Err != "":
 		return false
 	case verb == api.RoleAdd:
-		next = api.Auth{Verb: api.UserGrantRole, User: auth.Root, Role: auth.Root, PartOfEnable: true}
+		next = api.Auth{Method: api.UserGrantRole, User: auth.Root, Role: auth.Root, PartOfEnable: true}
 	}
 	if r.Err == "" {
 		step := *o

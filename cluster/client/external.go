@@ -20,7 +20,7 @@ const errGone = "context canceled"
 // relay sends the request of an external client.
 func (c *Clients) relay(op *api.Op, e *event.Event) {
 	by := *op.Caller
-	if a, ok := op.Body.(*api.Auth); ok && a.Verb == api.Authenticate {
+	if a, ok := op.Body.(*api.Auth); ok && a.Method == api.Authenticate {
 		op.Login, op.Password, by.User = true, a.Password, a.User
 	} else if i := slices.IndexFunc(c.tokens, func(l login) bool { return l.token == by.Token }); i >= 0 {
 		by.User = c.tokens[i].user // for the invariant checker; members use the token

@@ -56,8 +56,8 @@ func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool 
 		before := o.Alarms
 		o.Result = r.Result
 		o.IssuedToken, o.Password, o.LatestBatches = r.Token, "", nil
-		if a, ok := o.Body.(*api.Auth); ok && a.Partial != nil {
-			o.Auth = a.Partial
+		if a, ok := o.Body.(*api.Auth); ok && a.PartialResult != nil {
+			o.Auth = a.PartialResult
 		}
 		o.Alarms = append(slices.Clip(before), r.Alarms...)
 		switch {

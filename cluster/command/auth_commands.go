@@ -15,9 +15,9 @@ import (
 var permissionTypes = []string{auth.Read: "read", auth.Write: "write", auth.ReadWrite: "readwrite"}
 
 // onAuth returns the parser for an auth, user or role command.
-func onAuth(verb api.AuthVerb) func(*lineParser) *Call {
+func onAuth(verb api.AuthMethod) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
-		a := &api.Auth{Verb: verb}
+		a := &api.Auth{Method: verb}
 		switch verb {
 		case api.RoleGrantPermission:
 			return p.request(a, 3).permission(a, 2)
@@ -40,7 +40,7 @@ func onAuth(verb api.AuthVerb) func(*lineParser) *Call {
 
 // authNames returns pointers to the fields of a that the command's positional arguments set.
 func authNames(a *api.Auth) []*string {
-	switch a.Verb {
+	switch a.Method {
 	case api.UserDelete, api.UserGet:
 		return []*string{&a.User}
 	case api.UserGrantRole, api.UserRevokeRole:
@@ -119,7 +119,7 @@ func (r *request) permission(a *api.Auth, before int) *Call {
 
 // authWords formats the arguments of an auth, user or role command.
 func authWords(a *api.Auth) (words []string) {
-	switch a.Verb {
+	switch a.Method {
 	case api.UserAdd, api.UserPasswd:
 		if words = []string{shellwords.Quote(a.User + ":" + a.Password)}; a.NoPassword {
 			words = []string{shellwords.Quote(a.User)}

@@ -22,7 +22,7 @@ const (
 	Previous              // rewind to the previous milestone event
 	RunFor                // advance by Duration, or by N ticks if Duration is 0
 	RunUntil              // advance until Until holds, for at most Duration or N ticks (both 0: default)
-	Mark                  // name this position Name (empty: next free letter), with caption Message
+	Mark                  // name the current position Name (empty: next free letter), with caption Message
 	Goto                  // jump to a mark, event or time; see Call.Target
 	Undo                  // undo the last simulation command
 	Fork                  // create the branch Name at this position

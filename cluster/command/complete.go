@@ -197,7 +197,7 @@ func (c *completion) unused(list []string) []string {
 	})
 }
 
-// ends completes "A B" and "A->B". It returns nil once the link is fully specified.
+// ends completes the two members of a link, written "A B" or "A->B". It returns nil once both have been typed.
 func (c *completion) ends() []string {
 	given := c.words[1:]
 	switch {
@@ -294,7 +294,7 @@ func (c *completion) predicate() []string {
 // predicateWords returns the identifiers that may follow head, based on the next parameter of the innermost unclosed
 // call.
 func (c *completion) predicateWords(head string) []string {
-	f, arg := predicate.OpenCall(strings.Join(append(slices.Clone(c.words[2:]), head), " "))
+	f, arg := predicate.EnclosingCall(strings.Join(append(slices.Clone(c.words[2:]), head), " "))
 	if f != nil && arg < len(f.Params) {
 		switch f.Params[arg] {
 		case predicate.EventArg:
@@ -320,7 +320,8 @@ func (c *completion) predicateWords(head string) []string {
 	return out
 }
 
-// texts returns the tags that f accepts, or nil if its argument is free text.
+// texts returns the request tags that are valid string arguments of the predicate function f, or nil if f accepts any
+// string.
 func (c *completion) texts(f *predicate.Function) []string {
 	switch f.Name {
 	case "resp":

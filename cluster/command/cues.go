@@ -69,7 +69,7 @@ func (p *lineParser) message() (s locale.String) {
 func (p *lineParser) finalMessage() locale.String {
 	first := p.pos
 	w := p.message()
-	if p.more() && p.words[first].Bare {
+	if p.more() && p.words[first].Unquoted {
 		var text []string
 		for _, w := range p.words[first:] {
 			text = append(text, w.Text)
@@ -91,7 +91,8 @@ func parseMark(p *lineParser) *Call {
 	return c
 }
 
-// paced returns a parser that yields the playback speed action a if there are no arguments, and otherwise calls about.
+// paced returns a parser for a command with two meanings. Without arguments, the command is the playback speed action
+// a. With arguments, it is parsed by the function about.
 func paced(a Action, about func(*lineParser) *Call) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		if !p.more() {
@@ -188,8 +189,8 @@ func parseRepeat(p *lineParser) *Call {
 	return c
 }
 
-// unrepeatable returns the actions that are not allowed inside repeat: repeat itself, and those that identify a unique
-// position in a script.
+// unrepeatable returns the actions that are not allowed inside a repeat command: repeat itself, and the actions that
+// identify a unique position in a script.
 func unrepeatable() []Action { return []Action{Repeat, Mark, Note, Ask} }
 
 // cueWords formats the arguments of mark, note and ask.

@@ -13,7 +13,7 @@ import (
 // diskVerbs lists the subcommands of disk, sorted by name.
 var diskVerbs = []struct {
 	name string
-	verb fault.DiskVerb
+	verb fault.DiskOp
 }{
 	{"fill", fault.DiskFill},
 	{"flip", fault.DiskFlip},
@@ -36,7 +36,7 @@ func diskVerbNames() []string {
 	return out
 }
 
-func diskVerbName(verb fault.DiskVerb) string {
+func diskVerbName(verb fault.DiskOp) string {
 	for _, v := range diskVerbs {
 		if v.verb == verb {
 			return v.name

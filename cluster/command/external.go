@@ -22,7 +22,8 @@ import (
 var ErrNoSuchRequest = wire.ErrUnsupportedRequest
 
 // FromExternal converts a gRPC request from an external client into a command. The command's text is an ordinary
-// command line if one round-trips exactly, and otherwise a "call" command that embeds the encoded message.
+// command line, such as "put x 1", if parsing that line yields exactly the same request. Otherwise the text is a "call"
+// command that embeds the encoded message.
 func FromExternal(by api.Caller, m proto.Message) (control.Command, error) {
 	body, err := wire.ParseRequest(m)
 	if err != nil {
@@ -84,7 +85,8 @@ var outsideSpec = &Spec{
 	parse: parseExternalCall, slots: []slot{oneOf(client.ExternalActions...), anything},
 }
 
-// ExternalCall is an external client's action on its RPCs in progress: cancel, fast, progress or slow.
+// ExternalCall is the action by which an external client controls its RPCs in progress. The client can cancel them,
+// request watch progress, or stop ("slow") and resume ("fast") reading responses.
 type ExternalCall struct {
 	Verb  string
 	Calls []api.RPC // empty means all

@@ -26,8 +26,8 @@ type Flag struct {
 
 type command = control.Command
 
-// part returns the component of c that has type *T: its cluster action, its caller or its request body. If there is
-// none, it returns a new zero T, so that every flag has its default value.
+// part returns the component of the command c that has type *T: the cluster action, the caller or the request body. If
+// c has no such component, part returns a new zero T, so that flags bound to T read their default values.
 func part[T any](c *command) *T {
 	parts := []any{c.Action}
 	if c.ClientAction != nil {

@@ -47,7 +47,7 @@ var maintenanceSpecs = []*Spec{
 func parseCompact(p *lineParser) *Call {
 	o := &api.Compact{}
 	r := p.request(o, 1)
-	if r.arity(1, 1); r.err == nil && !(r.words[0].Bare && r.words[0].Text == "now") {
+	if r.arity(1, 1); r.err == nil && !(r.words[0].Unquoted && r.words[0].Text == "now") {
 		o.Rev = r.numberIn(r.words[0], r.words[0].Text, 1, math.MaxInt64)
 	}
 	o.AtCurrent = o.Rev == 0

@@ -12,10 +12,10 @@ import (
 	"etcdscope/raft"
 )
 
-// memberOp defines a command whose only arguments are members. Each one has its own file, such as crash.go.
+// memberOp defines a command whose only arguments are members. Each such command has its own file, such as crash.go.
 type memberOp struct {
 	kind   opcode.Code
-	reject func(*state.MemberView) errdefs.Reason  // why a member is ineligible, or ""; "all" skips it
+	reject func(*state.MemberView) errdefs.Reason  // why the command cannot act on a member, or ""
 	check  func(*cluster.Cluster, []raft.ID) error // validates the whole list; used if reject is nil
 	do     func(*cluster.Cluster, []raft.ID, *event.Event)
 }

@@ -12,8 +12,8 @@ import (
 	"etcdscope/raft"
 )
 
-// memberOf resolves a member name or "leader". also lists further words that the caller accepts; they are only used in
-// the error message.
+// memberOf resolves a member name or "leader" to an ID. The parameter also lists other words that the caller accepts in
+// this position; they are used only in the error message.
 func (p *lineParser) memberOf(w shellwords.Word, text string, also ...string) raft.ID {
 	if text == "leader" {
 		if p.leader == 0 {
@@ -28,11 +28,11 @@ func (p *lineParser) memberOf(w shellwords.Word, text string, also ...string) ra
 	if i := slices.Index(valid, "n"+text); i >= 0 && p.program != "" { // etcdctl identifies members by ID
 		return raft.ID(i + 1)
 	}
-	r := errdefs.NoSuch(errdefs.Member, text, append(append(valid, "leader"), also...))
+	r := errdefs.UnknownName(errdefs.Member, text, append(append(valid, "leader"), also...))
 	switch number := strings.TrimPrefix(text, "n"); {
 	case slices.Contains(valid, "n"+text):
 		r.Suggestion = "n" + text
-	case predicate.IsDigits(number): // a similar number would be a misleading suggestion
+	case predicate.IsDigits(number): // do not suggest another member for an unknown member number
 		r.Suggestion = ""
 	}
 	p.fail(w, r)

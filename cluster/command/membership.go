@@ -117,7 +117,8 @@ func parseMemberSet(p *lineParser) *Call {
 	return r.call()
 }
 
-// aboutMembers formats the members that a membership change affects. It returns nil if the next free ID is to be used.
+// aboutMembers formats the members that a membership change affects. It returns nil for a "member add" that leaves the
+// choice of ID to the simulator.
 func aboutMembers(b api.Body) []string {
 	members := api.TraitsOf(b).Members
 	if members[0] == raft.None {

@@ -25,12 +25,12 @@ func Parse(line string, nodes int, leader uint64) (*Call, error) {
 	if strings.HasPrefix(strings.TrimLeftFunc(line, shellwords.IsSpace), "#") {
 		return nil, nil
 	}
-	if len(line) > shellwords.MaxLine {
-		return nil, errdefs.AtColumn(shellwords.MaxLine, errdefs.TooLongError(line, shellwords.MaxLine))
+	if len(line) > shellwords.MaxLineLen {
+		return nil, errdefs.AtColumn(shellwords.MaxLineLen, errdefs.TooLongError(line, shellwords.MaxLineLen))
 	}
 	call, err := parse(line, nodes, leader)
-	if call != nil && len(call.Text) > shellwords.MaxLine {
-		return nil, errdefs.AtColumn(1, errdefs.TooLongError(call.Text, shellwords.MaxLine))
+	if call != nil && len(call.Text) > shellwords.MaxLineLen {
+		return nil, errdefs.AtColumn(1, errdefs.TooLongError(call.Text, shellwords.MaxLineLen))
 	}
 	return call, err
 }
@@ -64,7 +64,7 @@ type lineParser struct {
 	words  []shellwords.Word
 	pos    int
 	nodes  int
-	spare  int // number of IDs above nodes that are also accepted
+	spare  int // number of member IDs beyond the cluster size that are also accepted
 	leader raft.ID
 	table  []*Spec // the registry, passed in to avoid an initialization cycle
 	spec   *Spec
@@ -112,8 +112,8 @@ func (p *lineParser) read() (shellwords.Word, bool) {
 	if p.err = err; !ok {
 		return p.lex.EndOfLine(), false
 	}
-	p.raw = p.raw || w.Bare && w.Text == "--"
-	if form, found := strings.CutPrefix(w.Text, "-w"); found && w.Bare && !p.raw && (form == "" || form[0] == '=') {
+	p.raw = p.raw || w.Unquoted && w.Text == "--"
+	if form, found := strings.CutPrefix(w.Text, "-w"); found && w.Unquoted && !p.raw && (form == "" || form[0] == '=') {
 		w.Text = "--write-out" + form
 	}
 	return w, true
@@ -142,7 +142,7 @@ func (p *lineParser) command(first shellwords.Word) *Spec {
 func (p *lineParser) untilFollows() bool {
 	before := *p.lex
 	w, ok, err := p.lex.Next()
-	if ok && err == nil && w.Bare && w.Text == "until" {
+	if ok && err == nil && w.Unquoted && w.Text == "until" {
 		return true
 	}
 	*p.lex = before
@@ -179,7 +179,7 @@ func (p *lineParser) take() shellwords.Word {
 
 // accept consumes the next word if it is unquoted and equal to text, and reports whether it did.
 func (p *lineParser) accept(text string) bool {
-	if p.more() && p.words[p.pos].Bare && p.words[p.pos].Text == text {
+	if p.more() && p.words[p.pos].Unquoted && p.words[p.pos].Text == text {
 		p.pos++
 		return true
 	}
@@ -198,7 +198,8 @@ func (p *lineParser) noMore() {
 	}
 }
 
-// invalid records that w is not valid at its position. write is the hint shown to the user.
+// invalid records an error for the word w, which is not valid at its position. The parameter write is the correct usage
+// to show to the user.
 func (p *lineParser) invalid(w shellwords.Word, write string) {
 	p.fail(w, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: w.Text, Hint: write})
 }
@@ -209,7 +210,7 @@ func (p *lineParser) unknown(w shellwords.Word, what errdefs.Noun, valid []strin
 	if p.spec != nil && p.spec.names != nil {
 		page += " " + p.spec.Name
 	}
-	p.fail(w, errdefs.NoSuchSeeDocs(what, w.Text, valid, page))
+	p.fail(w, errdefs.UnknownNameWithDocs(what, w.Text, valid, page))
 }
 
 // fail records r at the column of w, unless an error has already been recorded.

@@ -170,7 +170,7 @@ func checkError(t failer, line string, err error) {
 	if !errors.As(err, &e) {
 		t.Fatalf("%q: not a CommandError: %v", line, err)
 	}
-	if e.Column < 1 || len(line) <= shellwords.MaxLine && e.Column > utf8.RuneCountInString(line)+1 {
+	if e.Column < 1 || len(line) <= shellwords.MaxLineLen && e.Column > utf8.RuneCountInString(line)+1 {
 		t.Fatalf("%q: column out of range in %v", line, e)
 	}
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {

@@ -10,8 +10,8 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// MaxValue is the maximum length in bytes of a key or value on a command line.
-const MaxValue = 4096
+// MaxValueLen is the maximum length in bytes of a key or value on a command line.
+const MaxValueLen = 4096
 
 // maxClient is the largest client number: c1 to c99.
 const maxClient = 99
@@ -20,7 +20,7 @@ const maxClient = 99
 type request struct {
 	*lineParser
 	command control.Command   // the command being built; flags set its fields
-	minArgs int               // number of positional arguments before dashless options are recognized
+	minArgs int               // positional arguments required before "via" is read as "--via"
 	words   []shellwords.Word // positional arguments
 	prefix  bool
 	fromKey bool
@@ -66,7 +66,7 @@ func (r *request) read() {
 		f, value, hasValue := r.spec.flag(w.Text)
 		dashed := len(w.Text) > 1 && w.Text[0] == '-'
 		switch {
-		case r.literal || !w.Bare || !dashed && (f == nil || len(r.words) < r.minArgs || !r.more()):
+		case r.literal || !w.Unquoted || !dashed && (f == nil || len(r.words) < r.minArgs || !r.more()):
 			r.words = append(r.words, w)
 		case w.Text == "--":
 			r.literal = true
@@ -172,8 +172,8 @@ func (r *request) key(w shellwords.Word) []byte {
 }
 
 func (p *lineParser) bytes(w shellwords.Word) []byte {
-	if len(w.Text) > MaxValue {
-		p.fail(w, errdefs.TooLongError(w.Text, MaxValue))
+	if len(w.Text) > MaxValueLen {
+		p.fail(w, errdefs.TooLongError(w.Text, MaxValueLen))
 	}
 	if w.Text == "" {
 		return nil // protobuf decodes empty bytes as nil

@@ -5,14 +5,14 @@ import (
 	"etcdscope/raft"
 )
 
-// Resizable is implemented by actions whose member lists depend on the cluster size. Resize returns the equivalent
-// action when the size changes from had to have.
+// Resizable is implemented by actions whose member lists depend on the cluster size. Given the old size (had) and the
+// new size (have), Resize returns the equivalent action for the resized cluster.
 type Resizable interface {
 	Resize(had, have int) control.ClusterAction
 }
 
-// Resize adapts a command for a cluster of had members to one of have members. A command that named all members still
-// names all members.
+// Resize adapts a command to a change of cluster size, where had is the old size and have the new one. A command that
+// named all members still names all members.
 func Resize(c control.Command, had, have int) control.Command {
 	if c.ClientAction != nil {
 		request := *c.ClientAction

@@ -71,7 +71,8 @@ func parseScene(p *lineParser) *Call {
 	return actionCall(opcode.SetInitialState, &SetInitialState{s.scene})
 }
 
-// member returns the zero-based index of the named member among the first most members, or -1.
+// member returns the zero-based index of the named member in a cluster whose size is most. If there is no such member,
+// it records an error and returns -1.
 func (s *sceneParser) member(w shellwords.Word, name string, most int) int {
 	known := predicate.MemberNames(most)
 	i := slices.Index(known, name)
@@ -131,8 +132,8 @@ func (s *sceneParser) value(w shellwords.Word, v control.InitialEntry, text stri
 	}
 }
 
-// numbers parses a single number for all members, or a list such as n1:3,n2:2. It calls set with index -1 for all
-// members.
+// numbers parses either a single number that applies to all members, or a per-member list such as n1:3,n2:2. It calls
+// set with each member's index, or with index -1 for the single number.
 func (s *sceneParser) numbers(w shellwords.Word, text string, set func(i int, n uint64)) {
 	for _, text := range strings.Split(text, ",") {
 		name, number, single := strings.Cut(text, ":")

@@ -13,7 +13,6 @@ import (
 
 // apiVersion is ignored at the start of a line, so that shell commands can be pasted unchanged, for example
 // "ETCDCTL_API=3 etcdctl --endpoints n1:2379 get x".
-
 const apiVersion = "ETCDCTL_API=3"
 
 // programs are the program names that may precede a command.
@@ -55,10 +54,10 @@ func (p *lineParser) adapt() {
 	words := withPassword(p.words)
 	p.words = nil
 	if p.program == "etcdctl" && p.spec.hasFlag("--write-out") {
-		p.words = append(p.words, shellwords.Word{Text: "--write-out=simple", Col: 1, Bare: true})
+		p.words = append(p.words, shellwords.Word{Text: "--write-out=simple", Col: 1, Unquoted: true})
 	}
 	if p.program == "etcdctl" && p.spec.Name == "defrag" && !slices.ContainsFunc(words, namesEndpoint) {
-		p.words = append(p.words, shellwords.Word{Text: "n1", Col: 1, Bare: true}) // etcdctl's default endpoint
+		p.words = append(p.words, shellwords.Word{Text: "n1", Col: 1, Unquoted: true}) // etcdctl's default endpoint
 	}
 	for i := 0; i < len(words); i++ {
 		w := words[i]
@@ -70,7 +69,7 @@ func (p *lineParser) adapt() {
 		case w.Text == "--":
 			p.words = append(p.words, words[i:]...)
 			return
-		case !w.Bare || !drop && !special:
+		case !w.Unquoted || !drop && !special:
 			p.words = append(p.words, w)
 			continue
 		case !given && (valued || special || name == "--write-out") && i+1 < len(words):
@@ -103,7 +102,7 @@ func withPassword(words []shellwords.Word) []shellwords.Word {
 func valueOf(words []shellwords.Word, flag string) int {
 	for i, w := range words {
 		switch {
-		case !w.Bare:
+		case !w.Unquoted:
 		case strings.HasPrefix(w.Text, flag+"="):
 			return i
 		case w.Text == flag && i+1 < len(words):
@@ -119,7 +118,7 @@ func namesEndpoint(w shellwords.Word) bool {
 
 // translate appends the simulator's equivalent of an etcdctl or etcdutl flag, if there is one.
 func (p *lineParser) translate(name, value string, col int) {
-	add := func(text string) { p.words = append(p.words, shellwords.Word{Text: text, Col: col, Bare: true}) }
+	add := func(text string) { p.words = append(p.words, shellwords.Word{Text: text, Col: col, Unquoted: true}) }
 	switch {
 	case name == "--initial-cluster":
 		add("--nodes=" + strconv.Itoa(1+strings.Count(value, ",")))

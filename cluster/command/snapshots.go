@@ -122,7 +122,8 @@ func (o *Restore) Do(w *cluster.Cluster, e *event.Event) { w.Restore(o.Spec, e) 
 // external clients have already observed.
 const RewindSnapshot = "the past"
 
-// External reports whether o restores RewindSnapshot. The user did not issue such a restore and cannot undo it.
+// External reports whether o is the automatic restore from RewindSnapshot. The user did not issue such a restore and
+// cannot undo it.
 func (o *Restore) External() bool { return o.Spec.File == RewindSnapshot }
 
 // RestoreOf returns the parameters of a "snapshot restore" command, or nil if c is a different command.

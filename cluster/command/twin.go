@@ -10,8 +10,8 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// Difference is the single respect in which a twin run differs from the original: a configuration change, or a command
-// issued only to the twin.
+// Difference is what distinguishes a twin run (a second simulation that runs alongside for comparison) from the
+// original run: either one configuration change, or one command that only the twin executes.
 type Difference struct {
 	config.Change
 	Command *control.Command // nil for a configuration change
@@ -43,7 +43,7 @@ func parseTwin(p *lineParser) *Call {
 	case w.Text == "off":
 		p.split()
 		return &Call{Action: Twin, Name: w.Text}
-	case !slices.Contains(config.Changes(), w.Text):
+	case !slices.Contains(config.ChangeKinds(), w.Text):
 		*p.lex = before
 		return p.twinCommand(w)
 	}
@@ -97,7 +97,7 @@ func (p *lineParser) twinCommand(first shellwords.Word) *Call {
 }
 
 // twinSlots completes the arguments of twin.
-var twinSlots = []slot{oneOf(append(config.Changes(), "off")...), (*completion).changed, onOrOff}
+var twinSlots = []slot{oneOf(append(config.ChangeKinds(), "off")...), (*completion).changed, onOrOff}
 
 // changed completes the second argument of twin.
 func (c *completion) changed() []string {

@@ -49,7 +49,7 @@ func (t *txnParser) options() {
 	for t.more() {
 		w := t.take()
 		f, value, hasValue := t.spec.flag(w.Text)
-		if w.Bare && f != nil && (w.Text[0] == '-' || t.more()) {
+		if w.Unquoted && f != nil && (w.Text[0] == '-' || t.more()) {
 			t.set(f, w, value, hasValue)
 		} else {
 			out = append(out, w)
@@ -153,7 +153,7 @@ func (t *txnParser) ops() (ops []mvcc.Op) {
 
 func (t *txnParser) at(text string) bool {
 	w := t.peek()
-	return t.more() && w.Bare && w.Text == text
+	return t.more() && w.Unquoted && w.Text == text
 }
 
 func (t *txnParser) oneOp() mvcc.Op {

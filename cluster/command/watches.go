@@ -46,7 +46,7 @@ var (
 	}
 )
 
-// The operations of the watch control commands.
+// The tagOps that implement the commands for controlling a watch.
 var (
 	fast     = &tagOp{opcode.FastWatch, (*client.Clients).CheckWatch, (*client.Clients).ResumeReading}
 	progress = &tagOp{opcode.WatchProgress, (*client.Clients).CheckWatch, (*client.Clients).RequestProgress}

@@ -9,7 +9,7 @@ import (
 
 // Change is a single configuration change as written in a command, such as "rule fsync off" or "nodes 4".
 type Change struct {
-	Kind  string // one of Changes(), or "" for no change
+	Kind  string // one of ChangeKinds(), or "" for no change
 	Name  string // name of the rule or flag
 	Value string
 }
@@ -23,8 +23,8 @@ const (
 	ChangeFlag    = "flag"
 )
 
-// Changes returns the valid values of Change.Kind, sorted.
-func Changes() []string {
+// ChangeKinds returns the valid values of Change.Kind, sorted.
+func ChangeKinds() []string {
 	return []string{ChangeFlag, ChangeNodes, ChangeProfile, ChangeRule, ChangeSeed}
 }
 
@@ -52,7 +52,7 @@ func (c Config) With(x Change) (Config, error) {
 	case ChangeFlag:
 		c.Flags, err = c.Flags.With(x.Name, x.Value)
 	default:
-		err = errdefs.NoSuch(errdefs.Value, x.Kind, Changes())
+		err = errdefs.UnknownName(errdefs.Value, x.Kind, ChangeKinds())
 	}
 	if err != nil {
 		return c, err

@@ -30,9 +30,9 @@ type Timing struct {
 	Tick          clock.Time `json:"tick,omitempty"`
 	Heartbeat     int        `json:"heartbeat,omitempty"` // ticks between heartbeats
 	ElectionMin   int        `json:"electionMin,omitempty"`
-	ElectionMax   int        `json:"electionMax,omitempty"` // timeout range in ticks, with ElectionMin
+	ElectionMax   int        `json:"electionMax,omitempty"` // timeouts range from ElectionMin to this, in ticks
 	LinkMin       clock.Time `json:"linkMin,omitempty"`
-	LinkMax       clock.Time `json:"linkMax,omitempty"` // one-way peer latency range, with LinkMin
+	LinkMax       clock.Time `json:"linkMax,omitempty"` // one-way peer latency ranges from LinkMin to this
 	Client        clock.Time `json:"client,omitempty"`  // one-way latency between client and member
 	Fsync         clock.Time `json:"fsync,omitempty"`
 	Handle        clock.Time `json:"handle,omitempty"`        // time to process a message from the inbox
@@ -105,7 +105,7 @@ func (c Config) Complete() (Config, error) {
 	var problems []error
 	base, ok := profileTiming(c.Profile)
 	if !ok {
-		problems = append(problems, errdefs.NoSuch(errdefs.Profile, c.Profile, ProfileNames()))
+		problems = append(problems, errdefs.UnknownName(errdefs.Profile, c.Profile, ProfileNames()))
 	}
 	c.Timing = c.Timing.withDefaults(base)
 	c.Off = slices.Compact(slices.Sorted(slices.Values(c.Off)))

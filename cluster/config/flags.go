@@ -16,22 +16,24 @@ import (
 
 // Flags holds the etcd server flags, which are the same for all members. A zero field selects the default.
 type Flags struct {
-	QuotaBackendBytes       int64      `json:"quotaBackendBytes,omitempty"` // 0: 2 GiB; negative: no limit
-	MaxRequestBytes         int        `json:"maxRequestBytes,omitempty"`
-	MaxTxnOps               int        `json:"maxTxnOps,omitempty"`
-	AutoCompactionMode      string     `json:"autoCompactionMode,omitempty"`      // periodic (or empty), revision
-	AutoCompactionRetention int64      `json:"autoCompactionRetention,omitempty"` // microseconds, or revisions; 0: off
-	CompactionBatchLimit    int        `json:"compactionBatchLimit,omitempty"`
-	CorruptCheckTime        clock.Time `json:"corruptCheckTime,omitempty"`       // 0: never
-	CompactHashCheckTime    clock.Time `json:"compactHashCheckTime,omitempty"`   // 0: never
-	InitialCorruptCheck     bool       `json:"initialCorruptCheck,omitempty"`    // a feature gate
-	LeaseCheckpoint         bool       `json:"leaseCheckpoint,omitempty"`        // a feature gate
-	SnapshotCount           int        `json:"snapshotCount,omitempty"`          // applied entries; 0: 10,000
-	SnapshotCatchUpEntries  int        `json:"snapshotCatchUpEntries,omitempty"` // 0: 5,000
-	WALSegmentBytes         int64      `json:"walSegmentBytes,omitempty"`        // 0: 64,000,000
-	ReadOnlyOption          string     `json:"readOnlyOption,omitempty"`         // safe (or empty), lease-based
-	BcryptCost              int        `json:"bcryptCost,omitempty"`             // 0: 4
-	WatchProgressInterval   clock.Time `json:"watchProgressInterval,omitempty"`  // 0: ten minutes
+	QuotaBackendBytes  int64  `json:"quotaBackendBytes,omitempty"` // 0: 2 GiB; negative: no limit
+	MaxRequestBytes    int    `json:"maxRequestBytes,omitempty"`
+	MaxTxnOps          int    `json:"maxTxnOps,omitempty"`
+	AutoCompactionMode string `json:"autoCompactionMode,omitempty"` // periodic (or empty), revision
+	// AutoCompactionRetention is in microseconds or revisions, depending on the mode. 0 disables auto-compaction.
+	AutoCompactionRetention int64 `json:"autoCompactionRetention,omitempty"`
+	CompactionBatchLimit    int   `json:"compactionBatchLimit,omitempty"`
+	// CorruptCheckTime is the interval between corruption checks. 0 disables them.
+	CorruptCheckTime       clock.Time `json:"corruptCheckTime,omitempty"`
+	CompactHashCheckTime   clock.Time `json:"compactHashCheckTime,omitempty"`   // an interval; 0: never
+	InitialCorruptCheck    bool       `json:"initialCorruptCheck,omitempty"`    // check for corruption at startup
+	LeaseCheckpoint        bool       `json:"leaseCheckpoint,omitempty"`        // checkpoint lease TTLs
+	SnapshotCount          int        `json:"snapshotCount,omitempty"`          // applied entries; 0: 10,000
+	SnapshotCatchUpEntries int        `json:"snapshotCatchUpEntries,omitempty"` // 0: 5,000
+	WALSegmentBytes        int64      `json:"walSegmentBytes,omitempty"`        // 0: 64,000,000
+	ReadOnlyOption         string     `json:"readOnlyOption,omitempty"`         // safe (or empty), lease-based
+	BcryptCost             int        `json:"bcryptCost,omitempty"`             // 0: 4
+	WatchProgressInterval  clock.Time `json:"watchProgressInterval,omitempty"`  // 0: ten minutes
 }
 
 // Default and permitted flag values.
@@ -82,8 +84,8 @@ func (f *Flags) ProgressInterval() clock.Time {
 	return max(cmp.Or(f.WatchProgressInterval, defaultProgress), minProgress)
 }
 
-// Mode returns the auto-compaction mode: ModePeriodic or ModeRevision.
-func (f *Flags) Mode() string { return cmp.Or(f.AutoCompactionMode, ModePeriodic) }
+// CompactionMode returns the auto-compaction mode: ModePeriodic or ModeRevision.
+func (f *Flags) CompactionMode() string { return cmp.Or(f.AutoCompactionMode, ModePeriodic) }
 
 // flagTable lists each flag with a function that sets it and reports whether the value is valid.
 var flagTable = [...]struct {
@@ -185,7 +187,7 @@ func setTime(at *clock.Time, v string) bool {
 
 func setRetention(f *Flags, v string) bool {
 	n, err := strconv.ParseInt(v, 10, 64)
-	if f.Mode() == ModeRevision || v == "0" {
+	if f.CompactionMode() == ModeRevision || v == "0" {
 		f.AutoCompactionRetention = n
 		return err == nil && n >= 0
 	}
@@ -214,12 +216,12 @@ func (f Flags) With(name, value string) (Flags, error) {
 			return f, nil
 		}
 	}
-	return f, errdefs.NoSuch(errdefs.Flag, name, FlagNames())
+	return f, errdefs.UnknownName(errdefs.Flag, name, FlagNames())
 }
 
 // validate rejects invalid values, which can only come from a saved session.
 func (f *Flags) validate() error {
-	mode, cost := f.Mode(), f.HashCost()
+	mode, cost := f.CompactionMode(), f.HashCost()
 	switch {
 	case f.MaxRequestBytes < 0:
 		return badFlag("max-request-bytes")
@@ -249,7 +251,7 @@ func (f *Flags) CompactorInterval() clock.Time {
 	switch {
 	case f.AutoCompactionRetention == 0:
 		return 0
-	case f.Mode() == ModeRevision:
+	case f.CompactionMode() == ModeRevision:
 		return revisionInterval
 	}
 	return max(1, min(clock.Time(f.AutoCompactionRetention), MaxCompactInterval)/compactParts)

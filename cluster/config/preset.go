@@ -34,5 +34,5 @@ func Preset(name string) ([]string, error) {
 			return slices.Clone(p.off), nil
 		}
 	}
-	return nil, errdefs.NoSuch(errdefs.Value, name, PresetNames())
+	return nil, errdefs.UnknownName(errdefs.Value, name, PresetNames())
 }

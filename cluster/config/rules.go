@@ -31,7 +31,7 @@ type Rule struct {
 	Name, Source string
 	Safety       bool // whether disabling the rule can violate safety, not only liveness
 
-	Off func(*RuleSet) *bool // returns the field that disables the rule; nil if it is read through Config.On
+	Off func(*RuleSet) *bool // returns the rule's field in a RuleSet; nil for rules read through Config.On
 }
 
 // RuleSet holds the rule switches of a member's components.
@@ -83,7 +83,7 @@ func ValidateRule(name string) error {
 	for i, r := range allRules {
 		names[i] = r.Name
 	}
-	return errdefs.NoSuchSeeDocs(errdefs.Rule, name, names, "etcdscope rules")
+	return errdefs.UnknownNameWithDocs(errdefs.Rule, name, names, "etcdscope rules")
 }
 
 // RuleSet returns the component switches that correspond to c.Off.

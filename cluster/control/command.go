@@ -42,7 +42,7 @@ func (c *Command) External() bool {
 type PendingCall struct {
 	*ClientAction // Body is nil while the client is waiting to connect
 	Waited        clock.Time
-	ConnectedFor  clock.Time // how long the client had been connected before
+	ConnectedFor  clock.Time // how long the client had been connected when it sent the request
 	Timeout       clock.Time // client's timeout, or 0 if it has none
 }
 

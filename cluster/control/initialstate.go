@@ -129,8 +129,8 @@ func entryArgs(log []raft.Term, remaining *[]InitialEntry) []string {
 	return args
 }
 
-// commitArg formats the commit indexes: as a single number if every member that can know the highest one does, and
-// otherwise per member.
+// commitArg formats the members' commit indexes. The result is a single number, the highest commit index, if
+// reachable.WithCommit derives every member's commit index from that number. Otherwise it is a list such as n1:3,n2:2.
 func (s *InitialState) commitArg() string {
 	var args []string
 	highest := raft.Index(0)

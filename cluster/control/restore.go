@@ -14,7 +14,7 @@ import (
 // new data directory as from "etcdutl snapshot restore", and they start again. Clients and their histories are kept.
 type Restore struct {
 	File          string             // file name, for display
-	Snapshot      attachment.Content // content of the file, followed by those of PerMember
+	Snapshot      attachment.Content // content of File, followed by the contents of the PerMember files
 	PerMember     []MemberFile
 	Nodes         int   // size of the new cluster, or 0 to keep the current size
 	BumpRevision  int64 // amount to add to the revision, so that clients never see it go back

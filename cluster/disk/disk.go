@@ -22,10 +22,10 @@ type Disk struct {
 	durable []entry // the directory as of the last SyncDir; never modified in place
 	owner   *owner  // identifies the chunks that this disk may modify in place
 	seq     uint64  // number of the next sync point; new writes are tagged with it
-	floor   uint64  // sync points below this number predate a crash
+	floor   uint64  // sync points below this number predate a crash and are ignored
 	own     int64   // bytes of chunks allocated since the last Clone
 	faults  []Fault // sorted by kind and file; never modified in place
-	viewed  bool    // whether a File may share the chunks that this disk owns
+	viewed  bool    // whether a result of Files may refer to chunks that this disk owns
 }
 
 // entry is a directory entry, which maps a name to a slot in Disk.files.

@@ -163,7 +163,8 @@ func (d *Disk) Sync(name string) (durable bool, err error) {
 	return d.fault(LostSync, name) < 0, nil
 }
 
-// never is the sync point of data that no fsync will write, because the page cache treats it as clean.
+// never is a sync point that is never reached. It tags data that no fsync will write, because the page cache treats the
+// data as clean after a failed fsync.
 const never = math.MaxUint64
 
 // markClean marks the k oldest changes as clean although they are not durable. Later writes are considered lost too,

@@ -6,8 +6,8 @@ import "encoding/binary"
 // It is a multiple of 8, so that no word of the content hash spans two chunks.
 const chunkBytes = 8<<10 - 8
 
-// owner is an identity token. Only the disk that holds it may modify a chunk or chunk table tagged with it. The field
-// ensures that distinct owners have distinct addresses.
+// owner is a copy-on-write token. A disk may modify a chunk or chunk table in place only if it is tagged with the
+// disk's own token. The struct has a field so that distinct tokens have distinct addresses.
 type owner struct{ _ byte }
 
 // chunk is a piece of a file's content, aligned to chunkBytes.
@@ -44,8 +44,8 @@ func (d *Disk) write(f *file, off int64, p []byte) {
 	}
 }
 
-// unshare gives up ownership of all chunks before data is overwritten, because the results of Files still refer to
-// it. Appends need no copy: a File never reads beyond its own length.
+// unshare gives up ownership of all chunks, so that they are copied before being overwritten. This is necessary because
+// a File returned by Files may still refer to them. Appends need no copy: a File never reads beyond its own length.
 func (d *Disk) unshare() {
 	if d.viewed {
 		d.owner, d.viewed = new(owner), false

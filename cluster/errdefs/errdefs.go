@@ -18,14 +18,14 @@ type CommandError struct {
 	Reason       Reason
 	Member       raft.ID
 	Client       int
-	N, Limit     int64 // a number and, if there is one, the limit or term it relates to
+	N, Limit     int64 // offending number, and the limit or term that it conflicts with
 	Duration     clock.Time
 	Text         string   // offending argument
 	Noun         Noun     // kind of name that Text should have been
 	Detail       string   // underlying error, such as one from etcd or the file system
 	State        string   // state of a lock or election, such as "waiting"
 	Alternatives []string // valid alternatives to Text
-	Suggestion   string   // element of Known that is closest to Text
+	Suggestion   string   // element of Alternatives that is closest to Text
 	Hint         string   // correct usage, such as "put KEY VALUE"
 
 	Line   int // 1-based line in multi-line input, or 0
@@ -68,17 +68,18 @@ func AtColumn(column int, e *CommandError) *CommandError {
 	return e
 }
 
-// NoSuch returns an Unknown error for a name that is not in known, with the closest match as its suggestion.
-func NoSuch(noun Noun, name string, known []string) *CommandError {
+// UnknownName returns an Unknown error for a name that is not in known, with the closest match as its suggestion.
+func UnknownName(noun Noun, name string, known []string) *CommandError {
 	return &CommandError{
 		Reason: Unknown, Noun: noun, Text: name, Alternatives: known, Suggestion: suggest.Word(name, known),
 	}
 }
 
-// NoSuchSeeDocs is like NoSuch, but refers to a documentation page if there are too many valid names to list.
-func NoSuchSeeDocs(noun Noun, name string, known []string, page string) *CommandError {
+// UnknownNameWithDocs is like UnknownName, but refers to a documentation page if there are too many valid names to
+// list.
+func UnknownNameWithDocs(noun Noun, name string, known []string, page string) *CommandError {
 	const maxListed = 40
-	e := NoSuch(noun, name, known)
+	e := UnknownName(noun, name, known)
 	if len(known) > maxListed {
 		e.Alternatives, e.Hint = nil, page
 	}

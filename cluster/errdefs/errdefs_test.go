@@ -10,7 +10,8 @@ import (
 func TestError(t *testing.T) {
 	for want, err := range map[string]*CommandError{
 		`member n2 is down`: {Reason: MemberDown, Member: 2},
-		`column 1: unknown command "crsh" (did you mean "crash"?)`: AtColumn(1, NoSuch(Command, "crsh", []string{"crash"})),
+		`column 1: unknown command "crsh" (did you mean "crash"?)`: AtColumn(1,
+			UnknownName(Command, "crsh", []string{"crash"})),
 		`line 3, column 7: invalid argument "\x1b{n}"`: {
 			Reason: InvalidArgument, Text: "\x1b{n}", Line: 3, Column: 7,
 		},

@@ -22,7 +22,7 @@ const (
 	MessageKind  Noun = "message-kind"
 	Name         Noun = "name"
 	Pane         Noun = "pane"
-	Part         Noun = "part" // a property of an object in a predicate
+	Property     Noun = "part" // a property of an object in a predicate
 	Profile      Noun = "profile"
 	Rule         Noun = "rule"
 	Step         Noun = "step"

@@ -9,7 +9,7 @@ import (
 	"etcdscope/cluster/api"
 )
 
-func authResponse(verb api.AuthVerb, a *api.AuthResult, h *pb.ResponseHeader) proto.Message {
+func authResponse(verb api.AuthMethod, a *api.AuthResult, h *pb.ResponseHeader) proto.Message {
 	switch verb {
 	case api.AuthEnable:
 		return &pb.AuthEnableResponse{Header: h}
@@ -53,7 +53,7 @@ func (p *page) details(o *api.Op, user string) {
 	for _, r := range o.Auth.Roles {
 		p.line()
 		one := *o
-		one.Body = &api.Auth{Verb: api.RoleGet, Role: r.Name}
+		one.Body = &api.Auth{Method: api.RoleGet, Role: r.Name}
 		one.Auth = &api.AuthResult{Permissions: r.Permissions}
 		p.response(&one, Response(&one))
 	}

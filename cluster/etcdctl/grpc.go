@@ -23,7 +23,7 @@ func GRPCResponse(o *api.Op) proto.Message {
 			return &pb.HashResponse{Header: Header(o), Hash: o.HashKV.Hash}
 		}
 	case *api.Auth:
-		if b.Verb == api.Authenticate {
+		if b.Method == api.Authenticate {
 			return &pb.AuthenticateResponse{Header: Header(o), Token: o.IssuedToken}
 		}
 	}

@@ -22,8 +22,9 @@ type running struct {
 	seen    int // number of watch events or lease renewals already printed
 }
 
-// Track registers the command of e if it asks for etcdctl output. Otherwise it returns the operations that the command
-// started, for the caller to report. Passing the same event again has no effect.
+// Track starts tracking the command in event e if that command asks for etcdctl output. For any other command, Track
+// returns the operations that the command started, so that the caller can report them. Passing the same event again has
+// no effect.
 func (s *Printer) Track(e *event.Event) api.OpRange {
 	a := e.StartedOps()
 	if e == s.last {

@@ -47,7 +47,7 @@ func Response(o *api.Op) proto.Message {
 		x := o.HashKV
 		return &pb.HashKVResponse{Header: h, Hash: x.Hash, CompactRevision: x.CompactRevision, HashRevision: x.Revision}
 	case *api.Auth:
-		return authResponse(b.Verb, o.Auth, h)
+		return authResponse(b.Method, o.Auth, h)
 	case *api.LeaseGrant, *api.LeaseRevoke, *api.LeaseKeepAlive, *api.LeaseTimeToLive, *api.LeaseList:
 		return leaseResponse(o, h)
 	}

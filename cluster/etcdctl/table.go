@@ -123,7 +123,7 @@ func (p *page) table(columns []string, rows [][]string) {
 			}
 		}
 	}
-	cells := func(row []string, share int) { // 1/share of the padding goes on the left
+	cells := func(row []string, share int) { // the left padding is the total padding divided by share
 		for i, w := range widths {
 			free := w - displaywidth.String(row[i])
 			left := free / share

@@ -37,12 +37,12 @@ const (
 	CompactBatch                     // a compaction deleted a batch of rows
 	DefragStep                       // a defragmentation copied rows, or replaced the file with the copy
 	PeerRequest                      // a non-Raft request from a peer reached a member
-	PeerResponse                     // the response to such a request arrived
+	PeerResponse                     // the response to a PeerRequest arrived
 	KeepAliveDue                     // a client sent its next keep-alive
 	AutoCompact                      // the leader proposed an automatic compaction
 	CorruptCheck                     // the leader started a corruption check
 	SnapshotReceived                 // a snapshot from the leader was saved to a file
-	SnapshotInstall                  // that file replaced the member's backend
+	SnapshotInstall                  // a received snapshot file replaced the member's backend
 	PeerReport                       // a member learned that a peer is unreachable, or the status of a snapshot
 	MemberStop                       // a removed member shut down
 	SnapshotSave                     // a snapshot file was written, after a backend commit
@@ -74,7 +74,7 @@ type Event struct {
 	Op             api.OpID           // client operation to which the event belongs, or 0
 	Msg            *transport.Message // message that was delivered, handled, lost or reported on
 	Sent           []*transport.Message
-	Trace          []raft.TraceEvent // what the member's Raft node did, and by which rules
+	Trace          []raft.TraceEvent // actions of the member's Raft node, with the rule behind each
 	DroppedEntries []raft.Entry      // log entries lost to truncation or to a snapshot
 	Leases         []lease.ID        // leases renewed, checkpointed, revoked or found expired
 	Changes        []fault.Change    // effects of a command

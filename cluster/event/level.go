@@ -22,7 +22,7 @@ type MilestonePolicy uint8
 const (
 	MilestoneNever MilestonePolicy = iota
 	MilestoneAlways
-	MilestoneIfNew // unless it is routine, or another member did the same earlier
+	MilestoneIfNew // a milestone unless it is routine or repeats another member's action
 )
 
 // traceLevels holds the level and the milestone policy for each kind of Raft trace event.

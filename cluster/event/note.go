@@ -63,7 +63,7 @@ const (
 	WALTailRepaired               // Member truncated a torn record at the end of its WAL
 	WaitingForReady               // the request waits until the member is ready to serve clients
 	ReadinessPending              // a starting member asked how far it must apply before serving clients
-	NumNoteCodes           = iota // number of codes
+	NumNoteCodes           = iota // number of note codes
 )
 
 // noteNames holds the names of the codes. They appear in predicates and JSON output, so they must not change.

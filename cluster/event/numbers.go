@@ -33,7 +33,7 @@ func (s *WALSave) numbers() Numbers {
 func (i SyncedIndex) numbers() Numbers { return Numbers{Index: raft.Index(i)} }
 
 func (a *Applied) numbers() Numbers {
-	return Numbers{Term: a.Term, Index: a.Index, N: a.N, Rev: a.Rev, Hash: a.Hash, Auth: a.Auth}
+	return Numbers{Term: a.Term, Index: a.Index, N: a.N, Rev: a.Rev, Hash: a.Hash, Auth: a.AuthHash}
 }
 
 func (s *Snapshot) numbers() Numbers     { return Numbers{Term: s.Term, Index: s.Index, Rev: s.Rev} }

@@ -27,7 +27,7 @@ type Applied struct {
 	N              int        // number of keys changed, plus leases revoked without the log
 	Rev            int64
 	Hash           uint64 // mvcc.Store.Digest
-	Auth           uint64 // auth.Store.Digest, or 0 if users and roles have never changed
+	AuthHash       uint64 // auth.Store.Digest, or 0 if users and roles have never changed
 	LeasesExpired  bool   // whether the leases in Event.Leases expired
 	LessorPromoted bool   // whether the member, as new leader, started tracking lease expiry
 }
@@ -61,8 +61,8 @@ type Revision struct {
 	N    int    // number of peers whose hashes could be compared
 }
 
-// Count is the size of a step: the changes in a backend commit, rows copied, files purged, leases found or proposed for
-// revocation, or restore steps already completed.
+// Count is the amount of work in an event. Depending on the event's kind, it counts the changes in a backend commit,
+// rows copied, files purged, leases found expired or proposed for revocation, or restore steps already completed.
 type Count int
 
 // Command returns the command that e executed, or nil.

@@ -9,7 +9,7 @@ import (
 // MemberRole is a member's Raft role, or the reason why it has none.
 type MemberRole uint8
 
-// The roles. Those from RoleLearner on belong to a running member.
+// The member roles. RoleLearner and all later values denote a running member.
 const (
 	RoleNone MemberRole = iota // the member does not exist or has never been started
 	RoleDown
@@ -37,7 +37,7 @@ func (r Roles) Of(id raft.ID) MemberRole {
 	return MemberRole(r >> (roleBits * (id - 1)) & (1<<roleBits - 1))
 }
 
-// With returns r with a role for a member that has none in r.
+// With returns a copy of r in which member id has the given role. The member must not already have a role in r.
 func (r Roles) With(id raft.ID, role MemberRole) Roles { return r | Roles(role)<<(roleBits*(id-1)) }
 
 // Len returns the highest ID of a member that has a role.

@@ -18,8 +18,8 @@ type Active struct {
 	Arg    int64   // argument, in Type.Unit
 
 	Command string     // command line that injected the fault
-	Event   uint64     // ID of that command's event
-	At      clock.Time // time of that event
+	Event   uint64     // ID of the event that injected the fault
+	At      clock.Time // time at which the fault was injected
 }
 
 // ArgText returns the argument as it is written in a command, such as "200ms", or "" if the fault has none.

@@ -10,21 +10,23 @@ import (
 // command that affects several members makes one Change.
 type Change struct {
 	Kind                   Kind
-	Members                []raft.ID          // affected members, in the order given
-	transport.LinkSelector                    // affected links; if zero, all links of Members, or all links
-	Groups                 [][]raft.ID        // for Partitioned: the groups, if it replaces all cuts; the rest form one more
-	Types                  []raft.MessageType // message types that are Held or dropped; empty for all
-	Client                 int                // client that was paused or resumed
-	Rule                   string             // rule that was turned off or on
-	Disk                   DiskVerb           // kind of fault, for DiskFaulty
-	Jump                   bool               // for ClockChanged: the time of day was set, not the rate
-	ForceNewCluster        bool               // for Started: --force-new-cluster was given
-	ReplacedData           bool               // for Started: the data directory was replaced
-	Rev                    int64              // for Restored: the initial revision
-	Bump                   int64              // for Restored: the amount added to the revision
-	Divergent              bool               // for Restored: members got different snapshots
-	Type                   *Type              // fault that was Injected or Cleared
-	Arg                    int64              // argument of an Injected fault
+	Members                []raft.ID // affected members, in the order given
+	transport.LinkSelector           // affected links; zero means all links (of Members, if set)
+	// Groups is set for a Partitioned change that replaces all earlier cuts. Members that are not listed form one more
+	// group.
+	Groups          [][]raft.ID
+	Types           []raft.MessageType // message types that are Held or dropped; empty for all
+	Client          int                // client that was paused or resumed
+	Rule            string             // rule that was turned off or on
+	Disk            DiskOp             // kind of fault, for DiskFaulty
+	Jump            bool               // for ClockChanged: the time of day was set, not the rate
+	ForceNewCluster bool               // for Started: --force-new-cluster was given
+	ReplacedData    bool               // for Started: the data directory was replaced
+	Rev             int64              // for Restored: the initial revision
+	Bump            int64              // for Restored: the amount added to the revision
+	Divergent       bool               // for Restored: members got different snapshots
+	Type            *Type              // fault that was Injected or Cleared
+	Arg             int64              // argument of an Injected fault
 }
 
 // Kind is the kind of a Change.

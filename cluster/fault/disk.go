@@ -1,13 +1,13 @@
 package fault
 
-// DiskVerb is the operation of a "disk" command.
-type DiskVerb uint8
+// DiskOp is the operation of a "disk" command.
+type DiskOp uint8
 
 // The disk operations. Like etcd, a member stops when a write or an fsync returns an error.
 const (
-	DiskFill       DiskVerb = iota + 1 // leave N bytes free; a longer write is cut short with ENOSPC
-	DiskFsyncError                     // fail the next fsync with EIO; later ones do not retry its data
-	DiskLoseFsync                      // make fsync report success without persisting anything
+	DiskFill       DiskOp = iota + 1 // leave N bytes free; a longer write is cut short with ENOSPC
+	DiskFsyncError                   // fail the next fsync with EIO; later ones do not retry its data
+	DiskLoseFsync                    // make fsync report success without persisting anything
 	// DiskTear makes the next power loss keep only N sectors (or db pages) of the last write; -1 keeps half.
 	DiskTear
 	DiskMisdirect // redirect the next write to offset N
@@ -17,7 +17,7 @@ const (
 
 // DiskSpec holds the arguments of a "disk" command. Verb determines which fields are used.
 type DiskSpec struct {
-	Verb      DiskVerb
+	Verb      DiskOp
 	File      string // "wal", "snap", "db" or a file name; empty for all files
 	N         int64
 	Bit       uint8

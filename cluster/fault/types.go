@@ -7,8 +7,9 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// The types of faults, each with its name, target, unit, example and repair command. These have their own commands and
-// keep their state in the server, disk, network or client that they affect. Declare new ones with [Generic].
+// The types of faults, each with its name, target, unit, example and repair command. The built-in types have
+// hand-written commands and keep their state in the server, disk, network or client that they affect. Declare new types
+// with [Generic].
 var (
 	Crash            = builtin("crash", OnMember, NoArg, "crash n1", "restart all")
 	PowerOff         = builtin("poweroff", OnMember, NoArg, "poweroff n1", "restart all")

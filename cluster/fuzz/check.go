@@ -16,7 +16,7 @@ import (
 type Failure struct {
 	invariant.Violation
 	Counterexample Run // commands that lead to the violation
-	Consumed       int // number of lines of the checked run that had been read
+	LinesExecuted  int // number of lines of the run executed before the violation
 	OriginalNodes  int // cluster size before shrinking
 }
 
@@ -94,7 +94,7 @@ func (t *checker) halted() bool {
 	return t.Failed("panic") || t.Failed("ends") || endless || t.Failed(t.stopAt)
 }
 
-// fail records a violation, as exempted if an exemption applies.
+// fail records a violation. A violation that an Exemption covers is recorded as exempted rather than as a failure.
 func (t *checker) fail(name string, how invariant.Violation) {
 	how.Name = name
 	run := Run{t.Config(), slices.Clone(t.accepted)}
@@ -132,7 +132,8 @@ func (t *checker) collectViolations() {
 	t.violationsSeen = len(all)
 }
 
-// scanEvents checks that time is monotonic in the events that follow after, and records their faults and effects.
+// scanEvents examines the events whose IDs are greater than after. It checks that their times never decrease, and
+// records their faults and fault effects.
 func (t *checker) scanEvents(after uint64, before *state.View) {
 	for id := after + 1; id <= t.Pos(); id++ {
 		e := t.Event(id)

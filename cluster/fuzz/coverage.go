@@ -44,7 +44,8 @@ func Commands() (names []string) {
 	return names
 }
 
-// detector reports whether e shows the effect of a fault. The view is from before the line that produced e.
+// detector reports whether event e shows the effect of a fault. It is given the view from before the command line that
+// produced e.
 type detector func(e *event.Event, before *state.View) bool
 
 func lost(why event.NoteCode) detector {

@@ -21,7 +21,7 @@ type faultHistory struct {
 	revisionsReused      bool         // whether a restore did not bump the revision
 	proposalDuplicated   bool         // whether a MsgProp was duplicated
 	wiped                []raft.ID    // members whose data directories were deleted
-	rejoinedWithoutState bool         // whether a member restarted with wiped, replaced or forced state
+	rejoinedWithoutState bool         // whether a member restarted after a wipe, --data-dir or --force-new-cluster
 }
 
 // record updates the history with a change. The view is from after the change.

@@ -13,8 +13,8 @@ import (
 // Never is the value of a latency metric if the awaited event did not happen.
 const Never = -1
 
-// metric is a measurement of a rule's benefit, started by the line "count NAME" in a scenario. Package i18n describes
-// each name.
+// metric is a measurement, such as a message count or a latency, that shows the benefit of a rule. The line "count
+// NAME" in a scenario starts it. Package i18n describes each metric.
 type metric struct {
 	name string
 	from uint64     // ID of the last event before the measurement

@@ -84,7 +84,7 @@ var repeatedValue = regexp.MustCompile(`\b[a-z]\*[0-9]+\b`)
 
 // expandValue expands a match of repeatedValue.
 func expandValue(word string) string {
-	n, _ := strconv.Atoi(word[2:]) // TestRules covers every scenario
+	n, _ := strconv.Atoi(word[2:]) // a malformed scenario would fail TestRules
 	return strings.Repeat(word[:1], n)
 }
 

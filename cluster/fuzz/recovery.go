@@ -220,8 +220,8 @@ func (t *checker) lacksQuorum(conf *raft.ConfState) bool {
 	return false
 }
 
-// removalNotLearned reports whether the surviving members still need the votes of removed members. This happens if
-// those stopped before passing on that their removal was committed.
+// removalNotLearned reports whether the surviving members still need the votes of removed members to form a quorum.
+// This happens if the removed members stopped before telling the survivors that the removal was committed.
 func (t *checker) removalNotLearned() bool {
 	removed := false
 	for _, m := range t.View().Members {

@@ -12,7 +12,7 @@ import (
 // RuleScenario demonstrates the purpose of a rule: its outcome is different when the rule is disabled.
 type RuleScenario struct {
 	Rule, Description string
-	Config            config.Config // may disable another rule that would mask this one
+	Config            config.Config // may disable a second rule that would hide the effect of the tested one
 	Lines             []string      // command lines, or the directives described at Play
 }
 
@@ -69,7 +69,7 @@ func parseRuleScenario(text string) (s RuleScenario, ok bool) {
 func (s *RuleScenario) set(arg string) {
 	switch name, value, _ := strings.Cut(arg, "="); name {
 	case "nodes":
-		_, _ = fmt.Sscan(value, &s.Config.Nodes) // TestRules covers every scenario
+		_, _ = fmt.Sscan(value, &s.Config.Nodes) // a malformed scenario would fail TestRules
 	case "seed":
 		_, _ = fmt.Sscan(value, &s.Config.Seed)
 	case "profile":

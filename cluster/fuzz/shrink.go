@@ -10,7 +10,7 @@ import (
 // check for each candidate, and treats a candidate for which check returns an error as passing.
 func (f *Failure) Minimize(original Run, check func(*Run) (*Result, error)) Failure {
 	smallest := *f
-	original.Lines = original.Lines[:f.Consumed]
+	original.Lines = original.Lines[:f.LinesExecuted]
 	original.Shrink(func(candidate *Run) bool {
 		result, err := check(candidate)
 		if err != nil {

@@ -34,8 +34,8 @@ func (c *Checker) reinitialize() {
 	*c = next
 }
 
-// restored resets the checker after a snapshot restore. The old members' obligations end, and writes acknowledged after
-// the snapshot are expected to be lost.
+// restored resets the checker after a snapshot restore. The ghost state of the old members is discarded, and writes
+// acknowledged after the snapshot was taken are expected to be lost.
 func (c *Checker) restored(x *fault.Change) {
 	next := c.successor(x.Rev-x.Bump, x.Rev)
 	next.found = nil // discard violations of the old cluster
@@ -45,9 +45,9 @@ func (c *Checker) restored(x *fault.Change) {
 	*c = next
 }
 
-// successor returns the checker for a cluster that keeps this one's data up to revision kept and starts at revision
-// born. Clients are not notified of the rollback, so existing watches must still receive every change in the new
-// cluster.
+// successor returns the checker for a new cluster that replaces the current one. The new cluster has the old data up to
+// revision kept, and its first revision is initial. Clients are not notified of the rollback, so existing watches must
+// still receive every change in the new cluster.
 func (c *Checker) successor(kept, initial int64) Checker {
 	next := Checker{
 		initialized: true, since: c.e.ID, written: changeLog{initial: initial},
@@ -102,8 +102,8 @@ func (c *Checker) initSnapshot(log *raft.View) {
 	c.last = base
 }
 
-// initStore records the keys with which a member starts and compares them with other members' at the same index. A
-// store to which no entry has been applied is not compared.
+// initStore records the keys with which a member starts, and compares them with the keys that other members had at the
+// same applied index. A store to which no entry has been applied is not compared.
 func (c *Checker) initStore(v *state.MemberView) {
 	if v.Store != nil && v.Store.Revision > c.written.seen {
 		c.recordChanges(v.Store.Changes(c.written.seen+1, v.Store.Revision))

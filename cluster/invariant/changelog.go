@@ -14,9 +14,9 @@ import (
 type changeLog struct {
 	initial int64                // initial revision of the cluster
 	seen    int64                // latest revision
-	revs    vector[[]mvcc.Event] // indexed by offset
+	revs    vector[[]mvcc.Event] // changes of each revision; see changeLog.offset
 	keys    [2]*btree.BTreeG[*mvcc.Event]
-	held    int // changes in keys[0]; when that is full, it replaces keys[1]
+	held    int // number of changes in keys[0], which replaces keys[1] when full
 }
 
 func byKey(a, b *mvcc.Event) bool {
@@ -39,7 +39,7 @@ func (w *changeLog) clone() changeLog {
 // restore.
 func (w *changeLog) offset(revision int64) uint64 { return uint64(max(0, revision-w.initial)) }
 
-// add records the changes of revisions after seen.
+// add records the changes of the revisions that are newer than the latest recorded one.
 func (w *changeLog) add(all []mvcc.Event) {
 	for len(all) > 0 {
 		at, n := w.offset(all[0].KV.ModRevision), 1

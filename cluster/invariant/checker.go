@@ -21,7 +21,7 @@ type Checker struct {
 	confs         []confAt       // ascending
 	last          raft.Index     // highest index ever committed
 	revs          vector[uint64] // index of the entry that created each revision; see entryOf
-	done          vector[uint64] // by OpID: index of the entry that executed the operation
+	done          vector[uint64] // index of the entry that executed each operation, by OpID
 	written       changeLog
 	removals      []removal
 	since         uint64 // event that restored this cluster, or 0
@@ -49,7 +49,7 @@ type member struct {
 	last        raft.Index // last log index
 	commit      raft.Index // commit index in this incarnation
 	applied     raft.Index
-	lineage     int             // see version
+	lineage     int             // lineage of the member's store; see the type version
 	conf        *raft.ConfState // last observed configuration
 	votes       []vote          // votes granted, ascending by term
 	disk        diskGhost
@@ -59,10 +59,10 @@ type member struct {
 	orphans    []string        // keys already reported as outliving their lease
 
 	damaged  bool // whether a disk fault was injected
-	replaced bool // whether its data was replaced and not yet inspected
+	replaced bool // whether its data directory was replaced and not yet inspected
 	foreign  bool // whether it belongs to another cluster and is not checked
 	former   bool // whether --force-new-cluster on another member excluded it
-	rival    bool // whether it kept running after that (split brain)
+	rival    bool // whether it kept running after being excluded (split brain)
 }
 
 // New returns a Checker for a cluster with the given number of members, at event 0.
@@ -245,7 +245,7 @@ func (c *Checker) observeChange(x *fault.Change) {
 func (c *Checker) observeStart(x *fault.Change) {
 	for _, id := range x.Members {
 		m := c.member(id)
-		// A member that rejected the new data is down and keeps its own.
+		// A member that rejected the replacement data directory stays down and keeps its old data.
 		other := x.ReplacedData && c.view().Member(uint64(id)).Up
 		m.replaced = m.replaced || other || x.ForceNewCluster && !m.blank()
 	}
@@ -274,7 +274,8 @@ func (c *Checker) adoptForeign() {
 	}
 }
 
-// observeUp handles a member that is running again. The disk contents of another cluster's member are unknown.
+// observeUp updates the ghost state of a member that has restarted. A member of a foreign cluster is not checked,
+// because the checker does not know what its disk contains.
 func (c *Checker) observeUp(m *member, v *state.MemberView) {
 	m.leading, m.assertions = 0, nil
 	m.replaced = m.replaced || v.ClusterID != c.view().ClusterID

@@ -6,9 +6,9 @@ import (
 	"etcdscope/raft"
 )
 
-// configured checks a configuration that takes effect on a member. One message can carry several if they take effect on
-// append. Configurations from a snapshot or restored by log truncation are not checked, because they need not be one
-// step after the previous one.
+// configured checks a configuration that takes effect on a member. If configurations take effect when they are
+// appended, one message can activate several. A configuration that comes from a snapshot or from log truncation is not
+// checked, because it may differ from the previous one by more than one change.
 func (c *Checker) configured(m *member, f *raft.TraceEvent) {
 	old, next := m.conf, c.raft(c.e.Member).ConfAt(f.Index)
 	m.conf = &next
@@ -63,8 +63,8 @@ func (c *Checker) checkConfProposal(log *raft.View, f *raft.TraceEvent) {
 // configOnApply is the rule that makes a configuration take effect on apply rather than on append.
 const configOnApply = "config-on-apply"
 
-// forgetConfs clears the observed configurations when that rule is toggled, because a member can then jump several
-// changes at once.
+// forgetConfs clears the configurations observed on all members. It is called when the rule configOnApply is toggled,
+// because a member's configuration can then jump over several changes at once.
 func (c *Checker) forgetConfs() {
 	for i := range c.members {
 		c.members[i].conf = nil

@@ -9,13 +9,15 @@ import (
 	"etcdscope/raft"
 )
 
-// ack records that a client received revision rev in an event. Both fields are ascending in Checker.acks.
+// ack records that a client received a response with revision rev, and the event in which it did. Checker.acks is in
+// ascending order of both the event and the revision.
 type ack struct {
 	event uint64
 	rev   int64
 }
 
-// keptAcks is the minimum number of acks retained. It must cover those that arrive while one request is in flight.
+// keptAcks is the minimum number of acks retained. It must be at least the number of acks that can arrive while one
+// request is in flight.
 const keptAcks = 1 << 14
 
 // checkResponse checks a response that reaches a client.
@@ -39,8 +41,8 @@ func (c *Checker) checkResponse() {
 	}
 }
 
-// acknowledged checks that the revision of an acknowledged write was created by a committed entry, and not by one
-// before the write's own. It records the entry's index.
+// acknowledged checks an acknowledged write: a committed entry must have created the revision in the response, and that
+// entry must not precede the entry that executed the write. It also updates c.ackedIndex.
 func (c *Checker) acknowledged(op *api.Op) {
 	if c.revs.evicted(c.written.offset(op.Rev)) {
 		return
@@ -65,9 +67,9 @@ func (c *Checker) keepsAcknowledged(term raft.Term, log *raft.View) {
 	}
 }
 
-// gone reports whether the committed entry i is missing from all logs. A member that is down is assumed to have it.
-// This catches members that also lost their terms and elect a leader in an old term, which otherwise looks like a
-// delayed election.
+// gone reports whether the committed entry i is missing from the logs of all members. A member that is down is assumed
+// to have the entry. This check detects data loss when members have also lost their terms and elect a leader in an old
+// term, which the other checks would mistake for a delayed election.
 func (c *Checker) gone(i raft.Index) bool {
 	for _, m := range c.view().Members {
 		if !m.Up || c.holds(c.raft(m.ID), i) {

@@ -14,7 +14,7 @@ func (c *Checker) checkDurableQuorum(i raft.Index, leader *raft.View) {
 		if log == nil {
 			return false
 		}
-		if m := c.member(id); m.foreign { // its current log belongs to another cluster
+		if m := c.member(id); m.foreign { // the member's current log belongs to another cluster
 			return m.disk.wiped >= i
 		}
 		if i < log.First {

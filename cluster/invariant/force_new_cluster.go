@@ -7,8 +7,9 @@ import (
 	"etcdscope/raft"
 )
 
-// forced resets the checker for the cluster that a member creates with --force-new-cluster. Its log gains entries that
-// no leader proposed, in terms that others may have led. Previously acknowledged writes must still survive.
+// forced resets the checker for the cluster that a member creates with --force-new-cluster. A reset is needed because
+// the member appends entries that no leader proposed, in terms that other members may have led. Previously acknowledged
+// writes must still survive.
 func (c *Checker) forced(v *state.MemberView) {
 	shared := c.commonPrefix(&v.Raft)
 	kept := c.written.seen
@@ -20,7 +21,7 @@ func (c *Checker) forced(v *state.MemberView) {
 	switch {
 	case c.ackedIndex > shared || !c.holds(&v.Raft, c.ackedIndex):
 		next.lostAck = c.ackedIndex
-	case !c.member(v.ID).former: // forced again before it became leader
+	case !c.member(v.ID).former: // the member was forced a second time before becoming leader
 		next.lostAck = c.lostAck
 	}
 	next.members = make([]member, len(c.view().Members))

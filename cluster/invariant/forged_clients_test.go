@@ -96,7 +96,7 @@ func (f *forger) writes(body api.Body, entries ...raft.Index) {
 	f.commit(1, 1, 3, 3)
 	for _, i := range entries {
 		f.feed(event.Event{Kind: event.Apply, Member: 1, Op: 9, Payload: &event.Applied{
-			Term: 1, Index: i, Rev: int64(i) + 1, N: 1, Auth: 1,
+			Term: 1, Index: i, Rev: int64(i) + 1, N: 1, AuthHash: 1,
 		}})
 	}
 }
@@ -130,7 +130,7 @@ func (f *forger) removed(members uint64) {
 }
 
 // failsToStart makes n3 fail to restart although its disk has an entry, optionally after a disk fault.
-func (f *forger) failsToStart(damage fault.DiskVerb) {
+func (f *forger) failsToStart(damage fault.DiskOp) {
 	f.log(3, 1)
 	f.store(3, 1, 1, 1, 1)
 	n3 := []raft.ID{3}

@@ -93,14 +93,14 @@ var storeForgeries = []struct {
 		f.applied(2, event.Applied{Term: 1, Index: 2, Rev: 2, Hash: 8})
 	}},
 	{"equal users", "", func(_ *testing.T, f *forger) {
-		f.second(0, event.Applied{Hash: 7, Auth: 1})
+		f.second(0, event.Applied{Hash: 7, AuthHash: 1})
 		f.commit(2, 1, 2, 0)
-		f.applied(2, event.Applied{Term: 1, Index: 2, Rev: 2, Hash: 7, Auth: 1})
+		f.applied(2, event.Applied{Term: 1, Index: 2, Rev: 2, Hash: 7, AuthHash: 1})
 	}},
 	{"other users at the same entry", "same_state", func(_ *testing.T, f *forger) {
-		f.second(0, event.Applied{Hash: 7, Auth: 1})
+		f.second(0, event.Applied{Hash: 7, AuthHash: 1})
 		f.commit(2, 1, 2, 0)
-		f.applied(2, event.Applied{Term: 1, Index: 2, Rev: 2, Hash: 7, Auth: 2})
+		f.applied(2, event.Applied{Term: 1, Index: 2, Rev: 2, Hash: 7, AuthHash: 2})
 	}},
 	{"a lease that lived its time", "", func(_ *testing.T, f *forger) {
 		f.grantTTL(clock.Second, 2)

@@ -20,15 +20,16 @@ func (c *Checker) noteLog(l elected) {
 	c.recentLeaders = append(c.recentLeaders, l)
 }
 
-// commit is the ghost state of a committed index. byTerm is the term of the leader that committed it, which can be
-// higher than the entry's term. A leader of a lower term whose election was delayed may lack the entry.
+// commit is the ghost state of a committed log index. The field byTerm is the term of the leader that committed the
+// entry, which can be higher than the entry's own term. Only leaders of terms above byTerm are required to have the
+// entry.
 type commit struct {
 	term   raft.Term // term of the entry, or 0 if not committed
 	byTerm raft.Term
 	hash   uint64 // hash of the log up to the entry
 	conf   bool   // whether the entry is a conf change
 
-	version           // state of the first member to apply it; rev is 0 until then
+	version           // store of the first member to apply the entry; rev is 0 until then
 	more    []version // states of members that diverged
 }
 

@@ -15,13 +15,15 @@ import (
 
 // leaseGhost is the ghost state of one lease.
 type leaseGhost struct {
-	id       int64
-	until    clock.Time // earliest expiry guaranteed to a client, or 0
-	left     int64      // remaining TTL in seconds at the last lease checkpoint, or 0
-	keys     [][]byte   // all keys ever attached
-	ended    uint64     // event in which a member revoked it, or 0
-	entry    raft.Index // entry that last revoked it; applying that late must not affect a reused ID
-	revoking bool       // whether an external client requested revocation, which can outlast its Op
+	id    int64
+	until clock.Time // earliest expiry guaranteed to a client, or 0
+	left  int64      // remaining TTL in seconds at the last lease checkpoint, or 0
+	keys  [][]byte   // all keys ever attached
+	ended uint64     // event in which a member revoked the lease, or 0
+	// entry is the index of the entry that last revoked the lease. A member that applies this entry late must not be
+	// taken to revoke a newer lease with the same ID.
+	entry    raft.Index
+	revoking bool // whether an external client asked to revoke it, even if that Op has ended
 }
 
 // lease returns the ghost state of a lease, creating it if necessary.
@@ -57,9 +59,10 @@ func (c *Checker) recordChanges(changes []mvcc.Event) {
 	c.written.add(changes)
 }
 
-// recordTTL records the TTL in a grant or keep-alive response. The TTL counts from the request or renewal, not from the
-// response's arrival, which can be delayed. For a renewal it allows one election timeout of slack: a deposed leader can
-// keep renewing for longer than the extension that the new leader adds (etcd's lessor.Promote).
+// recordTTL records the earliest time at which a lease may expire, given a grant or keep-alive response. The TTL counts
+// from the request or renewal, not from the arrival of the response, which can be delayed. A renewal is allowed one
+// election timeout of slack, because a deposed leader can keep renewing for longer than the extension that the new
+// leader adds (etcd's lessor.Promote).
 func (c *Checker) recordTTL() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.Lease == nil || op.Lease.TTL <= 0 {

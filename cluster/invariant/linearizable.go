@@ -8,10 +8,10 @@ import (
 	"etcdscope/raft"
 )
 
-// checkRealTime checks real-time order. Revisions give the order in which operations took effect, so a request sent
-// after another's response must not get a lower revision, and a write must get a higher one. Serializable reads are
-// exempt. So are lease-based reads: etcd's leader checks its quorum only once per election timeout, and transfers
-// leadership without waiting for its lease to expire.
+// checkRealTime checks that operations take effect in real-time order. Revisions give the order in which operations
+// took effect, so a request sent after another request's response must not get a lower revision, and a write must get a
+// higher one. Serializable reads are exempt. Lease-based reads are exempt too, because etcd's leader checks its quorum
+// only once per election timeout, and transfers leadership without waiting for its lease to expire.
 func (c *Checker) checkRealTime(op *api.Op) {
 	if op.LeaseRead {
 		return

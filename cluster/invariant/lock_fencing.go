@@ -36,8 +36,8 @@ func (c *Checker) observeGuardedWrite() {
 	}
 }
 
-// checkFencing checks that the fencing tokens of applied writes never decrease. Every member applies the write, so it
-// uses the revision to check each write only once.
+// checkFencing checks that the fencing tokens of applied writes never decrease. Every member applies each write, so the
+// write's revision is used to check it only once.
 func (c *Checker) checkFencing() {
 	applied := c.e.Applied()
 	if c.e.Op == 0 || applied.N == 0 {

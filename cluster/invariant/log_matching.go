@@ -6,7 +6,8 @@ import (
 	"etcdscope/raft"
 )
 
-// column holds, for each term ever seen at one index, the hash of the log up to that entry. There is usually only one.
+// column is the ghost state of one log index. For each term ever seen at the index, it holds the hash of the log up to
+// that entry. An index usually has only one term.
 type column struct {
 	first link
 	more  []link
@@ -42,8 +43,9 @@ func (c *Checker) appended(m *member, f *raft.TraceEvent) {
 	c.chain(c.raft(c.e.Member), max(c.e.Msg.Index+1, 1), f.Index)
 }
 
-// chain adds entries lo through hi to the hash chains, or compares them if their index and term are known. The chains
-// cover all members over time, so they also catch an entry that is lost and later reappears.
+// chain records the running hash of log at each entry from lo through hi. If a hash is already recorded for an entry's
+// index and term, chain checks that the two are equal. Hashes are kept for all members over the whole run, so the check
+// also covers an entry that is lost and later reappears.
 func (c *Checker) chain(log *raft.View, lo, hi raft.Index) {
 	for i := max(lo, log.First); i <= hi; i++ {
 		e, ok := log.Entry(i)

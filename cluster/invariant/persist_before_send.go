@@ -12,19 +12,25 @@ import (
 // diskGhost is the ghost state of a member's disk. It is derived only from write and fsync events, not from what Raft
 // believes to be persisted.
 type diskGhost struct {
-	written, marked, durable raft.Index // last index in the page cache, being synced, and on stable storage
-	most, mostNext           raft.Index // highest index written since the last completed and the running fsync began
-	kept                     raft.Index // last index shared with the in-memory log after truncation
-	truncatedBy              uint64     // event that truncated the in-memory log, or 0 once that is written
-	wiped                    raft.Index // durable index when the disk was wiped, until the next start
-	blank                    bool       // whether it was wiped and the member has not started since
-	by, markedBy             uint64     // latest event whose effects are written, and being synced
-	term                     raft.Term  // term on stable storage
-	vote                     raft.ID
-	unsynced                 []hardStateChange // changes of term and vote that are not yet durable
+	// written is the last log index in the page cache, marked the last one covered by the running fsync, and durable
+	// the last one on stable storage.
+	written, marked, durable raft.Index
+	// most is the highest index written since the last completed fsync began. mostNext is the highest index written
+	// since the running fsync began.
+	most, mostNext raft.Index
+	kept           raft.Index // last index at which the disk matches the truncated in-memory log
+	truncatedBy    uint64     // event that truncated the in-memory log, or 0 once the disk has caught up
+	wiped          raft.Index // durable index when the disk was wiped, until the next start
+	blank          bool       // whether the disk was wiped and the member has not started since
+	// by is the latest event whose effects are in the page cache, and markedBy the latest event whose effects the
+	// running fsync covers.
+	by, markedBy uint64
+	term         raft.Term // term on stable storage
+	vote         raft.ID
+	unsynced     []hardStateChange // changes of term and vote that are not yet durable
 }
 
-// hardStateChange is a change of term or vote in event by.
+// hardStateChange is a change of a member's term or vote. The field by is the ID of the event that made the change.
 type hardStateChange struct {
 	by   uint64
 	term raft.Term
@@ -44,8 +50,8 @@ func (p *diskGhost) changeHardState(by uint64, term raft.Term, vote raft.ID) {
 	p.unsynced = append(p.unsynced, hardStateChange{by, term, vote})
 }
 
-// write records that a Ready, produced by the first cause of e, has reached the page cache. Its entries overwrite any
-// from the same index on.
+// write records the WAL write in event e, which puts a Ready into the page cache. The Ready was produced by the event
+// e.Causes[0]. Its entries replace any existing entries from the same index on.
 func (p *diskGhost) write(e *event.Event) {
 	saved := e.WALSave()
 	p.by = max(p.by, e.Causes[0])
@@ -73,8 +79,8 @@ func (p *diskGhost) truncate(i raft.Index) {
 	p.written, p.marked, p.durable = min(p.written, i), min(p.marked, i), min(p.durable, i)
 }
 
-// truncateInMemory records that event by truncated the in-memory log after i. The disk keeps the old entries until the
-// next write.
+// truncateInMemory records that the in-memory log was truncated after index i, in the event whose ID is by. The disk
+// keeps the old entries until the next write.
 func (p *diskGhost) truncateInMemory(i raft.Index, by uint64) {
 	if p.truncatedBy != 0 {
 		i = min(i, p.kept)
@@ -102,7 +108,8 @@ func (p *diskGhost) fsyncDone() {
 	p.unsynced = slices.Delete(p.unsynced, 0, done)
 }
 
-// persist makes a HardState change durable. Adopting the current term does not clear the vote.
+// persist records that a change of term or vote has become durable. A change to the term that is already durable does
+// not clear the vote.
 func (p *diskGhost) persist(x hardStateChange) {
 	if x.term > p.term || x.vote != raft.None {
 		p.term, p.vote = x.term, x.vote
@@ -132,8 +139,9 @@ func (c *Checker) checkVotePersisted(m *member, msg *transport.Message) {
 	}
 }
 
-// checkAppendPersisted checks that acknowledged entries are durable, unless a later term is. A response to the leader
-// of an earlier term refers to the log before any truncation since.
+// checkAppendPersisted checks that the entries that a follower acknowledges are durable, unless the follower has
+// already persisted a later term. A response to the leader of an earlier term is checked against the log as it was
+// before any later truncation.
 func (c *Checker) checkAppendPersisted(msg *transport.Message) {
 	m := c.member(msg.From)
 	d := &m.disk

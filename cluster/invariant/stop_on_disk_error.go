@@ -7,7 +7,7 @@ import "etcdscope/cluster/event"
 func (c *Checker) checkDiskFailure() {
 	p := &c.member(c.e.Member).disk
 	if c.e.Kind == event.WALWrite {
-		p.write(c.e) // any part of it may have been written
+		p.write(c.e) // any part of the failed write may have reached the disk
 	}
 	p.marked, p.markedBy = p.durable, 0
 	if v := c.view().Members[c.e.Member-1]; v.Up && v.Incarnation == c.e.Incarnation {

@@ -53,7 +53,8 @@ func (v *vector[T]) at(i uint64) *T {
 	return &v.parts[p].items[i%partItems]
 }
 
-// grow extends v to include part, evicts parts that are too old, and returns the index of part in v.parts.
+// grow extends v to include the block of items numbered part, evicts blocks that are too old, and returns the block's
+// index in v.parts.
 func (v *vector[T]) grow(part uint64) uint64 {
 	if most := uint64(retained / partItems); part >= v.gone+most {
 		forget := part - v.gone - most + 1

@@ -9,9 +9,9 @@ import (
 	"etcdscope/raft"
 )
 
-// version summarizes a member's state after applying an entry. Members that diverge stay different, so the divergence
-// is reported once and the member moves to a new lineage. Later entries must still have the same effect in every
-// lineage.
+// version summarizes a member's store after it has applied an entry. Members whose stores agree form a lineage. A
+// member whose store diverges never converges again, so the checker reports the divergence once and moves the member to
+// a new lineage. Later entries must still make the same changes in every lineage.
 type version struct {
 	lineage     int // 0 for the original lineage
 	n           int // number of changes made by the entry
@@ -26,7 +26,7 @@ func (v *version) equal(o *version) bool {
 	return v.rev == o.rev && v.state == o.state && v.auth == o.auth
 }
 
-// find returns the first version after this entry that satisfies the predicate, or nil.
+// find returns the first store version recorded for the entry k for which the function is returns true, or nil.
 func (k *commit) find(is func(*version) bool) *version {
 	if k.rev != 0 && is(&k.version) {
 		return &k.version
@@ -39,8 +39,8 @@ func (k *commit) find(is func(*version) bool) *version {
 	return nil
 }
 
-// reference returns the version to compare now with. It prefers another member's, because a restarted member may have
-// applied the entry before.
+// reference returns the recorded version against which the version now is compared. It prefers a version recorded by a
+// different member, because a restarted member may have applied the same entry before.
 func (k *commit) reference(now *version) *version {
 	if other := k.find(func(v *version) bool { return v.first != now.first }); other != nil {
 		return other
@@ -70,7 +70,7 @@ func (c *Checker) checkEffect(m *member) {
 		c.recordChanges(c.state.Changes(e.Member, c.written.seen+1, applied.Rev))
 	}
 	k := c.commits.at(uint64(applied.Index))
-	now := version{m.lineage, applied.N, applied.Rev, applied.Hash, applied.Auth, e.Member}
+	now := version{m.lineage, applied.N, applied.Rev, applied.Hash, applied.AuthHash, e.Member}
 	own := k.find(func(v *version) bool { return v.lineage == m.lineage })
 	if own == nil || !own.equal(&now) {
 		if alike := k.find(now.equal); alike != nil {

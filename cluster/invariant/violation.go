@@ -85,12 +85,12 @@ const (
 	KeysDiverged        // the keys differ from Peer's after applying Index
 	AuthDiverged        // the users or roles differ from Peer's after applying Index
 	BackendKeysDiverged // the keys in the backend differ from other members' at Index
-	BackendAuthDiverged // the users or roles in the backend differ likewise
+	BackendAuthDiverged // the users or roles in the backend differ from other members' at Index
 	ConfDiverged        // the configuration differs from other members' at Index
 
 	LeaseExpiredEarly // lease Text expired before its TTL had elapsed
 	KeyOutlivesLease  // key Text exists although its lease is gone
-	LeaseExtended     // lease Text has N seconds left after a checkpoint of Total
+	LeaseExtended     // lease Text has N seconds left, although Total were checkpointed
 
 	RaftAssertionFailed // package raft detected a contradiction; see Trace
 
@@ -99,7 +99,7 @@ const (
 	SnapshotRevisionMismatch // the snapshot has revision Rev instead of Conflict
 
 	BadEnterJoint           // the outgoing voters are not the previous voters
-	BadLeaveJoint           // the final voters are not the joint incoming voters
+	BadLeaveJoint           // the voters after leaving joint consensus are not its incoming voters
 	MultiVoterChange        // N voters changed without joint consensus
 	CampaignWithPendingConf // a member campaigned before applying conf change Index
 	OverlappingConfChange   // a leader proposed a conf change before applying the one at Index
@@ -191,8 +191,8 @@ var invariantOf = [Panicked]property{
 	StaleLockWrite:           lockFencing,
 }
 
-// firstViolation tracks a condition that can persist over many events. It reports whether the condition has just become
-// violated, so that it is reported only once until it holds again.
+// firstViolation reports whether a condition that can last for many events has just become violated. Callers use it to
+// report such a violation once, and not again until the condition has held in between.
 func (m *member) firstViolation(b ViolationKind, violated bool) bool {
 	at := slices.Index(m.ongoing, b)
 	switch {

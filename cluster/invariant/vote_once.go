@@ -26,8 +26,8 @@ func (c *Checker) checkVote(msg *transport.Message) {
 	}
 }
 
-// voteForSelf checks the winner's own vote. It only counts once the candidate has won: one that crashes before
-// persisting its own vote may safely vote for another.
+// voteForSelf checks the vote that an election's winner cast for itself. That vote is binding only once the candidate
+// has won, because a candidate that crashes before persisting its own vote may safely vote for another member.
 func (c *Checker) voteForSelf(m *member, term raft.Term) {
 	if to := m.votedFor(term); to != raft.None && to != c.e.Member {
 		c.violate(DoubleVote, Violation{Term: term, Peer: c.e.Member, Conflict: uint64(to)})

@@ -23,7 +23,8 @@ func (c *Checker) observeWatchCreated() {
 	}
 }
 
-// checkWatchComplete checks that the latest batch has every matching change after w.rev up to revision upTo.
+// checkWatchComplete checks that the batch of events that a watch has just delivered contains every change to the
+// watched keys in the revisions after w.rev, up to and including upTo.
 func (c *Checker) checkWatchComplete(op *api.Op, w *watchGhost, upTo int64) {
 	if !w.begun {
 		return

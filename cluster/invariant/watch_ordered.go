@@ -15,7 +15,7 @@ type watchGhost struct {
 	rev   int64
 	begun bool // whether the start revision is known
 
-	foreign bool // whether another cluster served it, which makes rev meaningless
+	foreign bool // whether a foreign cluster served the watch, which makes rev meaningless
 }
 
 // observeForeignWatch marks a watch that is served by a member of another cluster.
@@ -65,7 +65,8 @@ func (c *Checker) checkWatchOrder(op *api.Op, a, b *mvcc.Event) {
 	}
 }
 
-// watch returns the ghost state of a watch, creating it if necessary. It is dropped after the operation is evicted.
+// watch returns the ghost state of a watch, creating it if necessary. The ghost state is dropped once the watch's
+// operation has been evicted.
 func (c *Checker) watch(id api.OpID) *watchGhost {
 	find := func() (int, bool) {
 		return slices.BinarySearchFunc(c.watches, id, func(w watchGhost, id api.OpID) int { return cmp.Compare(w.op, id) })

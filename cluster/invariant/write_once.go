@@ -24,7 +24,7 @@ func (c *Checker) checkWriteOnce() {
 // checkPermission checks that the user may write all keys in the request. As in etcd, this includes both branches of a
 // transaction.
 func (c *Checker) checkPermission() {
-	if c.e.Applied().Auth == 0 { // the auth store was never modified
+	if c.e.Applied().AuthHash == 0 { // the auth store was never modified
 		return
 	}
 	op, users := c.operation(c.e.Op), c.view().Members[c.e.Member-1].Auth

@@ -64,7 +64,7 @@ func selectPlurals(template string, args []string) string {
 		return template
 	}
 	open := strings.LastIndexByte(before, '{')
-	if open < 0 || strings.Contains(before[open:], "}") { // a literal bar
+	if open < 0 || strings.Contains(before[open:], "}") { // this "|" is not inside a placeholder
 		return before + "|" + selectPlurals(after, args)
 	}
 	singular, after, _ := strings.Cut(after, "|")

@@ -16,26 +16,26 @@ const (
 	Invalid         Kind = iota
 	Other                // an etcd request that the simulator never proposes
 	Noop                 // the no-op entry that a new leader appends
-	ConfChange           // Conf
-	Put                  // Key, Value or IgnoreValue; Number is the lease ID
-	Delete               // Key, End
+	ConfChange           // a configuration change, described by Conf
+	Put                  // a put of Key with Value (or IgnoreValue); Number is the lease ID
+	Delete               // a delete of the range from Key to End
 	Txn                  // a transaction, including a fenced put
-	Compact              // Number is the revision
-	LeaseGrant           // Number is the lease ID
-	LeaseRevoke          // Number is the lease ID
+	Compact              // a compaction; Number is the revision
+	LeaseGrant           // a lease grant; Number is the lease ID
+	LeaseRevoke          // a lease revocation; Number is the lease ID
 	LeaseCheckpoint      // a checkpoint of the remaining TTLs of leases
 	AlarmList
-	AlarmActivate   // Alarm
-	AlarmDeactivate // Alarm
-	Authenticate    // Key is the user name
-	Auth            // Auth; Key is the user or role; Value is the role granted or revoked
+	AlarmActivate   // the activation of Alarm
+	AlarmDeactivate // the deactivation of Alarm
+	Authenticate    // a login; Key is the user name
+	Auth            // the request Auth for the user or role Key; Value is a role granted or revoked
 	Attributes      // a member's name and client URLs, or the cluster version
 )
 
 // Info summarizes a log entry. Its slices point into the entry's data.
 type Info struct {
 	Kind            Kind
-	Auth            api.AuthVerb
+	Auth            api.AuthMethod
 	Alarm           api.AlarmKind
 	Key, Value, End []byte // End is empty for a single key, and "\x00" for no upper bound
 	Number          int64
@@ -47,7 +47,7 @@ type Info struct {
 var requests = [...]struct {
 	field protowire.Number
 	kind  Kind
-	auth  api.AuthVerb
+	auth  api.AuthMethod
 }{
 	{4, Put, 0},
 	{5, Delete, 0},

@@ -102,7 +102,7 @@ var commandNames = [...]string{
 	Proclaim: "proclaim", Resign: "resign", ClientObserve: "elect",
 	PauseClient: "client pause", ResumeClient: "client resume",
 	SetInitialState: "scene logs",
-	SnapshotRestore: "snapshot restore", ClientAuth: "auth", // see api.AuthVerb for the individual commands
+	SnapshotRestore: "snapshot restore", ClientAuth: "auth", // see api.AuthMethod for the individual commands
 }
 
 // Name returns the command's name in the command language, such as "member add".

@@ -6,9 +6,9 @@ import (
 	"unicode"
 )
 
-// OpenCall returns the function of the innermost unclosed call at the end of text and the index of the current
+// EnclosingCall returns the function of the innermost unclosed call at the end of text and the index of the current
 // argument. f is nil if there is no such call or the function is unknown.
-func OpenCall(text string) (f *Function, arg int) {
+func EnclosingCall(text string) (f *Function, arg int) {
 	depth := 0
 	for i := len(text) - 1; i >= 0; i-- {
 		switch text[i] {

@@ -28,15 +28,15 @@ func EventNames() []string {
 // FilterKeys are the names of filters, sorted.
 var FilterKeys = []string{"by", "from", "index", "kind", "reason", "term", "text", "to"}
 
-// eventQuery is an event name with filters. Members are encoded as in member arguments. A zero field matches
-// everything.
+// eventQuery selects events by name and by optional filters, as in count(append_ok, by=n2). Its member fields hold an
+// ID, leaderNode or a quantifier; see evalContext.member. A zero field matches everything.
 type eventQuery struct {
 	name             string
 	by, from, to     int
 	term, index      int
 	reason, text     string
 	kind             raft.MessageType
-	filters, leading bool // whether there is any filter; whether one refers to the leader
+	filters, leading bool // whether any filter is set; whether a filter refers to the leader
 }
 
 // events resolves a call such as count(EVENT, filters...), folding its arguments into a constant eventQuery.
@@ -262,7 +262,8 @@ func textAt(s *evalContext, e *event.Event, index raft.Index) func(string) bool 
 	}
 }
 
-// countCommand returns 1 if the command of e matches for any member that it affects, and 0 otherwise.
+// countCommand returns 1 if e is a command that passes the query's filters for at least one member that it affects, and
+// 0 otherwise.
 func (q *eventQuery) countCommand(s *evalContext, e *event.Event) int {
 	c := e.Command()
 	x := fault.Change{}

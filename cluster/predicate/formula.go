@@ -80,8 +80,8 @@ type atom struct {
 	leader  bool // whether the atom is Missing whenever there is no leader
 }
 
-// quantifier is a word such as "all" that ranges over members. It includes stopped members if includeDown is set, which
-// is the case when it is only passed to up.
+// quantifier is a word such as "all" that ranges over members. The range normally excludes members that are down. It
+// includes them (includeDown) if the quantifier is used only as an argument of the function up.
 type quantifier struct {
 	text        string
 	includeDown bool
@@ -131,7 +131,8 @@ func (s *evalContext) covers(w *quantifier, m *state.MemberView) bool {
 	return m.Up || w.includeDown
 }
 
-// combine applies w to the per-member results, which seen counts by truth value.
+// combine returns the truth value of the quantifier w, given the number of members for which the atom had each truth
+// value (seen).
 func (s *evalContext) combine(w *quantifier, seen [3]int) Truth {
 	asked := seen[False] + seen[True] + seen[Missing]
 	switch {

@@ -10,8 +10,8 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// MaxPredicate is the maximum length of a predicate's source in bytes.
-const MaxPredicate = 4096
+// MaxSourceLen is the maximum length of a predicate's source in bytes.
+const MaxSourceLen = 4096
 
 // Predicate is a compiled boolean expression, created by Compile. It is immutable and safe for concurrent use.
 type Predicate struct {
@@ -42,8 +42,8 @@ func (c Commands) names() []string { return slices.Sorted(maps.Keys(c)) }
 
 // Compile parses, type-checks and compiles source. table lists the commands that the predicate may refer to.
 func Compile(source string, table Commands) (*Predicate, *errdefs.CommandError) {
-	if len(source) > MaxPredicate {
-		return nil, errdefs.AtColumn(1, errdefs.TooLongError(source, MaxPredicate))
+	if len(source) > MaxSourceLen {
+		return nil, errdefs.AtColumn(1, errdefs.TooLongError(source, MaxSourceLen))
 	}
 	r := &resolver{source: source, table: table, config: newConfig()}
 	root := r.parse()

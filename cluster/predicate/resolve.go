@@ -344,7 +344,7 @@ func calledFunction(n ast.Node) *Function {
 func (r *resolver) selector(n *ast.MemberNode) {
 	if f := calledFunction(n.Node); f != nil && len(f.fields()) > 0 {
 		if name, ok := n.Property.(*ast.StringNode); ok && !slices.Contains(f.fields(), name.Value) {
-			r.unknown(n.Property, errdefs.Part, name.Value, f.fields())
+			r.unknown(n.Property, errdefs.Property, name.Value, f.fields())
 			return
 		}
 	}
@@ -392,10 +392,11 @@ func located(n, at ast.Node) ast.Node {
 }
 
 func (r *resolver) unknown(n ast.Node, what errdefs.Noun, got string, valid []string) {
-	r.failAt(n.Location(), errdefs.NoSuchSeeDocs(what, got, valid, "docs/predicates.md"))
+	r.failAt(n.Location(), errdefs.UnknownNameWithDocs(what, got, valid, "docs/predicates.md"))
 }
 
-// invalid records that text is not valid at n. write is the hint shown to the user.
+// invalid records an error for text, which is not valid at the node n. The parameter write is the correct usage to show
+// to the user.
 func (r *resolver) invalid(n ast.Node, text, write string) {
 	r.failAt(n.Location(), &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: text, Hint: write})
 }

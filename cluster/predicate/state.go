@@ -11,9 +11,9 @@ import (
 	"etcdscope/raft"
 )
 
-// State returns the current values of the predicate's operands, such as "leaders() = [n2, n3]", to show why it does not
-// hold. Conjuncts that already hold are omitted. The result is not localized.
-func (p *Predicate) State(w Env) string {
+// FormatOperands returns the current values of the predicate's operands, such as "leaders() = [n2, n3]", to show why
+// the predicate does not hold. Conjuncts that already hold are omitted. The result is not localized.
+func (p *Predicate) FormatOperands(w Env) string {
 	r := &resolver{source: p.Source, table: p.commands, config: newConfig()}
 	s := &evalContext{env: w, view: w.View()}
 	var out []string

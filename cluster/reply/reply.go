@@ -59,7 +59,7 @@ type Request struct {
 	Command         string
 	Key             string // with unprintable characters escaped
 	Via             []raft.ID
-	RemovesOneOfTwo bool // whether it removes one of only two voters
+	RemovesOneOfTwo bool // whether the request removes one of only two voters
 }
 
 // Snapshot describes a snapshot file, like "etcdutl snapshot status".
@@ -76,7 +76,7 @@ type Branch struct {
 	Name     string     // "A", "B" and so on, unless chosen by the user
 	Parent   string     // empty for the root branch
 	ForkAt   uint64     // last event shared with the parent; for the root, the last discarded event
-	ForkTime clock.Time // time of that event
+	ForkTime clock.Time // time of the event ForkAt
 	End      uint64     // last recorded event
 	EndAt    clock.Time
 	Commands int // number of user commands, including those inherited from the parent

@@ -13,9 +13,9 @@ import (
 func newAuthServer(f *fixture) *authServer {
 	a := &authServer{}
 	a.inject(f.env, f.raft, f.state, f.proposer, &batchTx{})
-	applyAuth(f, a, api.Auth{Verb: api.UserAdd, User: auth.Root, Password: "secret"})
-	applyAuth(f, a, api.Auth{Verb: api.UserGrantRole, User: auth.Root, Role: auth.Root})
-	applyAuth(f, a, api.Auth{Verb: api.AuthEnable})
+	applyAuth(f, a, api.Auth{Method: api.UserAdd, User: auth.Root, Password: "secret"})
+	applyAuth(f, a, api.Auth{Method: api.UserGrantRole, User: auth.Root, Role: auth.Root})
+	applyAuth(f, a, api.Auth{Method: api.AuthEnable})
 	return a
 }
 
@@ -56,7 +56,7 @@ func TestLoginIsRepeatedIfUsersChangeMeanwhile(t *testing.T) {
 	f := newFixture(t, config.Config{})
 	a := newAuthServer(f)
 	a.authenticate(login(1, "secret"), newEvent())
-	applyAuth(f, a, api.Auth{Verb: api.UserPasswd, User: auth.Root, Password: "changed"})
+	applyAuth(f, a, api.Auth{Method: api.UserPasswd, User: auth.Root, Password: "changed"})
 	applyLogin(f, a)
 	f.wantNoResponse(1)
 	equal(t, "repeated logins", f.handled, []api.OpID{1})

@@ -31,7 +31,7 @@ func (c *autoCompactor) inject(v *env, r raftInterface, sm *stateMachine, p *pro
 // start discards the history of earlier runs and schedules the first one.
 func (c *autoCompactor) start(cause uint64) {
 	c.revisions, c.lastRev, c.lastSuccess = nil, 0, c.localNow()
-	if f := &c.config.Flags; f.AutoCompactionRetention > 0 && f.Mode() == config.ModePeriodic {
+	if f := &c.config.Flags; f.AutoCompactionRetention > 0 && f.CompactionMode() == config.ModePeriodic {
 		c.revisions = []int64{c.state.kv.Revision()}
 	}
 	c.schedule(cause)
@@ -63,7 +63,7 @@ func (c *autoCompactor) run(e *event.Event) bool {
 // happen at least hourly.
 func (c *autoCompactor) targetRevision() int64 {
 	f, current := &c.config.Flags, c.state.kv.Revision()
-	if f.Mode() == config.ModeRevision {
+	if f.CompactionMode() == config.ModeRevision {
 		return current - f.AutoCompactionRetention
 	}
 	oldest, interval := c.revisions[0], clock.Time(f.AutoCompactionRetention)

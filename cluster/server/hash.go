@@ -19,7 +19,7 @@ func (s *Server) HashInto(h *hashing.Hasher) {
 	if s.dir.backend != nil && s.dir.backend.HasLostCommits() {
 		h.Uint(3) // distinct from the two values of Flag
 	}
-	h.Uint(uint64(s.clock.Rate) ^ uint64(s.clock.Base)<<16 ^ uint64(s.clock.From)<<32)
+	h.Uint(uint64(s.clock.Rate) ^ uint64(s.clock.Base)<<16 ^ uint64(s.clock.Since)<<32)
 	for i := range s.dir.snapDBs {
 		h.Uint(uint64(s.dir.snapDBs[i].index))
 	}

@@ -152,7 +152,7 @@ func (sm *stateMachine) notify(events []mvcc.Event, e *event.Event) {
 
 // describe records the revision and digests that the invariant checker compares between members.
 func (sm *stateMachine) describe(applied *event.Applied) {
-	applied.Rev, applied.Hash, applied.Auth = sm.kv.Revision(), sm.kv.Digest(), sm.auth.Digest()
+	applied.Rev, applied.Hash, applied.AuthHash = sm.kv.Revision(), sm.kv.Digest(), sm.auth.Digest()
 }
 
 // newResponse returns an empty response at the current revision.

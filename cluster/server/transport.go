@@ -57,7 +57,7 @@ func (t *raftTransport) hasMessages() bool { return len(t.inbox) > 0 }
 // send passes m to the Host and attributes it to the event cause. It fails only if m is a snapshot and the database
 // cannot be read.
 func (t *raftTransport) send(m *raft.Message, cause uint64, e *event.Event) error {
-	msg := &transport.Message{Message: *m, SenderIncarnation: t.incarnation, SentBy: cause}
+	msg := &transport.Message{Message: *m, SenderIncarnation: t.incarnation, SendEvent: cause}
 	switch msg.Type {
 	case raft.MsgSnap:
 		if err := t.snapshots.mergeSnapshot(msg); err != nil {

@@ -30,7 +30,7 @@ func (s *Server) View() *state.MemberView {
 	if s.up {
 		s.describeProcess(v)
 	} else if stopped := s.dir.stopped; stopped != nil {
-		v.Stopped, v.Disk.Records = &stopped.Stopped, stopped.records
+		v.Stopped, v.Disk.Records = &stopped.LastState, stopped.records
 	}
 	s.view, s.dirty = v, false
 	return v
@@ -62,7 +62,7 @@ func (s *Server) describeProcess(v *state.MemberView) {
 
 // stoppedProcess is what observers can still see of a process that has ended. It is immutable.
 type stoppedProcess struct {
-	state.Stopped
+	state.LastState
 	records []wal.RecordInfo
 }
 

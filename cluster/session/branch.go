@@ -235,7 +235,7 @@ func (s *Session) Switch(name string) error {
 		return s.trimmedError(name)
 	}
 	if b == nil {
-		return errdefs.NoSuch(errdefs.Branch, name, s.branchNames())
+		return errdefs.UnknownName(errdefs.Branch, name, s.branchNames())
 	}
 	if b == s.cur {
 		return nil
@@ -270,7 +270,7 @@ func (s *Session) DropBranch(name string) error {
 	b := s.named(name)
 	switch {
 	case b == nil:
-		return errdefs.NoSuch(errdefs.Branch, name, s.branchNames())
+		return errdefs.UnknownName(errdefs.Branch, name, s.branchNames())
 	case b == s.cur:
 		return &errdefs.CommandError{Reason: errdefs.BranchInUse, Text: name}
 	case s.hasChildren(b):

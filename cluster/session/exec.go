@@ -200,7 +200,7 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 func (s *Session) unmet(c *command.Call) error {
 	return &errdefs.CommandError{
 		Reason: errdefs.ConditionTimeout, Text: c.Until.Source, Duration: cmp.Or(c.Duration, defaultRun),
-		Detail: c.Until.State(s.PredicateState()),
+		Detail: c.Until.FormatOperands(s.PredicateState()),
 	}
 }
 
@@ -226,7 +226,7 @@ func (s *Session) goTarget(c *command.Call) error {
 		if len(names) == 0 {
 			return &errdefs.CommandError{Reason: errdefs.NoMarks, Text: name}
 		}
-		return errdefs.NoSuch(errdefs.Mark, name, names)
+		return errdefs.UnknownName(errdefs.Mark, name, names)
 	}
 	return s.Seek(m.Event)
 }

@@ -13,7 +13,9 @@ func (s *Session) expect(p *predicate.Predicate) error {
 	if holds || err != nil {
 		return err
 	}
-	return &errdefs.CommandError{Reason: errdefs.AssertionFailed, Text: p.Source, Detail: p.State(s.PredicateState())}
+	return &errdefs.CommandError{
+		Reason: errdefs.AssertionFailed, Text: p.Source, Detail: p.FormatOperands(s.PredicateState()),
+	}
 }
 
 // execRepeat executes the lines of a repeat command. All iterations share one event budget.

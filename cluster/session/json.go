@@ -41,7 +41,7 @@ func describeJSONError(err error, of reflect.Type) error {
 		if plain, err := strconv.Unquote(name); err == nil {
 			name = plain
 		}
-		return errdefs.NoSuch(errdefs.Field, name, fieldNames(of, nil))
+		return errdefs.UnknownName(errdefs.Field, name, fieldNames(of, nil))
 	}
 	return err
 }

@@ -60,7 +60,7 @@ func (s *Session) findFollowed(word string) (reply.Result, error) {
 	if len(known) == 0 {
 		return reply.Result{}, &errdefs.CommandError{Reason: errdefs.NoWrites}
 	}
-	return reply.Result{}, errdefs.NoSuch(errdefs.Write, word, known)
+	return reply.Result{}, errdefs.UnknownName(errdefs.Write, word, known)
 }
 
 // reset restarts the run with the same seed. The old run remains as a branch unless its start has been trimmed.

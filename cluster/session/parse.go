@@ -189,7 +189,7 @@ func (r *reader) readBranch(b *savedBranch) error {
 	if b.From != "" {
 		p.parent = r.branch(b.From)
 		if p.parent == nil {
-			return errdefs.NoSuch(errdefs.Branch, b.From, r.names())
+			return errdefs.UnknownName(errdefs.Branch, b.From, r.names())
 		}
 		if b.After < p.parent.After || b.After > p.parent.End {
 			return fmt.Errorf("branch %s: event %d is not on branch %s, which goes from %d to %d",
@@ -261,7 +261,7 @@ func (r *reader) readMark(b *plan, m *savedMark) error {
 		)
 	}
 	if kinds := []string{"user", "lesson", "break"}; !slices.Contains(kinds, m.Kind) {
-		return errdefs.NoSuch(errdefs.Value, m.Kind, kinds)
+		return errdefs.UnknownName(errdefs.Value, m.Kind, kinds)
 	}
 	b.marks = append(b.marks, Mark{Event: m.Event, Kind: m.Kind, Name: m.Name})
 	return checkName(m.Name)
@@ -270,7 +270,7 @@ func (r *reader) readMark(b *plan, m *savedMark) error {
 func (r *reader) readPosition(p *savedPosition) error {
 	switch b := r.branch(p.Branch); {
 	case b == nil:
-		return errdefs.NoSuch(errdefs.Branch, p.Branch, r.names())
+		return errdefs.UnknownName(errdefs.Branch, p.Branch, r.names())
 	case p.Event > b.End:
 		return fmt.Errorf("present: want an event of branch %s, up to %d, not %d", b.Name, b.End, p.Event)
 	}

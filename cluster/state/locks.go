@@ -60,9 +60,9 @@ type LockCheck struct {
 	Token     int64
 }
 
-// LockChecks checks against the leader's store whether o really holds its lock or leads its election. The first result
-// is the client's own belief. The others end at the first missing prerequisite. It returns nil if o is not a contender
-// or there is no leader.
+// LockChecks checks, against the leader's store, whether the contender o really holds its lock or leads its election.
+// It returns one result per LockCondition, starting with the client's own belief, and omits conditions whose
+// prerequisite does not hold. It returns nil if o is not a contender or there is no leader.
 func (v *View) LockChecks(o *api.Op) (list []LockCheck) {
 	lead := v.Leader()
 	if o.Contender == nil || o.Kind() == opcode.ClientObserve || lead == nil || lead.Store == nil {
@@ -123,7 +123,8 @@ func (v *View) paused(client int) bool {
 	return false
 }
 
-// queueHead describes the oldest key in o's queue if that is older than o's own. Otherwise it returns nil.
+// queueHead describes the oldest key in the queue of o's lock or election. It returns nil unless that key is older than
+// o's own key.
 func (v *View) queueHead(o *api.Op, lead *MemberView) *LockCheck {
 	var first mvcc.KeyValue
 	for _, h := range lead.Store.Keys(lead.Store.Len()) {

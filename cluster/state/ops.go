@@ -96,8 +96,9 @@ func (v *View) IsSlow(o *api.Op) bool {
 	return v.Config != nil && v.Latency(o) > slowLatencyHops*v.Config.Timing.LinkMax
 }
 
-// SlowerOp returns a similar operation with a higher latency than op, or nil. It prefers the slowest operation on the
-// same key if that is slow, and otherwise returns the slowest overall.
+// SlowerOp returns one of the SimilarOps of op that has a higher latency than op, or nil. It prefers the slowest
+// operation on the same key, provided that IsSlow is true for that operation, and otherwise returns the slowest
+// overall.
 func (v *View) SlowerOp(op *api.Op) *api.Op {
 	all := v.SimilarOps(op)
 	same := slices.DeleteFunc(slices.Clone(all), func(o *api.Op) bool { return !bytes.Equal(o.Key(), op.Key()) })
@@ -110,7 +111,8 @@ func (v *View) SlowerOp(op *api.Op) *api.Op {
 	return nil
 }
 
-// SlowOutlier returns a similar operation that is slow although op is not, or nil.
+// SlowOutlier returns one of the SimilarOps of op for which IsSlow is true. It returns nil if there is none or if op is
+// itself slow.
 func (v *View) SlowOutlier(op *api.Op) *api.Op {
 	if o := v.SlowerOp(op); o != nil && v.IsSlow(o) && !v.IsSlow(op) {
 		return o

@@ -16,8 +16,8 @@ type Message struct {
 	SenderIncarnation uint32
 	ClusterID         uint64 // sender's cluster ID
 	SentAt            clock.Time
-	SentBy            uint64   // ID of the event that caused it; for a message that waited for an fsync, that fsync
-	Op                api.OpID // client operation to which it belongs, or 0
+	SendEvent         uint64   // ID of the event that caused the message, or of the fsync that it waited for
+	Op                api.OpID // client operation to which the message belongs, or 0
 	Duplicate         bool     // whether the "dup" command created it
 	Size              int64    // size in bytes of the database in a MsgSnap
 	// Routine marks heartbeats and their responses after a leader's first two. They are shown only at event.LevelBytes.
@@ -29,7 +29,7 @@ type Message struct {
 // InFlight is a message that has been sent but not yet delivered.
 type InFlight struct {
 	*Message
-	DeliverAt clock.Time // arrival time; for a held message, the original one
+	DeliverAt clock.Time // arrival time; for a held message, the time it would have arrived
 	Held      bool
 	Lost      bool // whether the message will be dropped unless conditions change
 }

@@ -98,7 +98,7 @@ func (k *checkCmd) parseFlags() (err error) {
 		return fmt.Errorf("--nodes: %w", config.SizeError(k.Nodes))
 	}
 	if k.Profile, err = fuzz.ParseProfile(k.faults); err != nil {
-		return fmt.Errorf("--faults: %w", errdefs.NoSuch(errdefs.Profile, k.faults, fuzz.ProfileNames()))
+		return fmt.Errorf("--faults: %w", errdefs.UnknownName(errdefs.Profile, k.faults, fuzz.ProfileNames()))
 	}
 	k.Off, err = rulesOff(nil, k.rules)
 	return err

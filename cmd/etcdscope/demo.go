@@ -33,7 +33,7 @@ func (a *app) demoCommand() *cobra.Command {
 			}
 			l, ok := lessons.Demo(args[0])
 			if !ok {
-				return errdefs.NoSuch(errdefs.Demo, args[0], lessons.DemoNames())
+				return errdefs.UnknownName(errdefs.Demo, args[0], lessons.DemoNames())
 			}
 			return a.runDemo(l, play)
 		},

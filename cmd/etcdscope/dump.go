@@ -45,7 +45,7 @@ func (a *app) dumpWALCommand() *cobra.Command {
 		RunE: func(_ *cobra.Command, args []string) error {
 			for _, name := range o.Types {
 				if !slices.Contains(dump.RecordTypes(), name) {
-					return fmt.Errorf("--type: %w", errdefs.NoSuch(errdefs.Value, name, dump.RecordTypes()))
+					return fmt.Errorf("--type: %w", errdefs.UnknownName(errdefs.Value, name, dump.RecordTypes()))
 				}
 			}
 			if err := dumpOutput(output, &o); err != nil {
@@ -99,7 +99,7 @@ var dumpOutputs = []string{"text", "json"}
 
 func dumpOutput(name string, o *dump.Options) error {
 	if !slices.Contains(dumpOutputs, name) {
-		return fmt.Errorf("--output: %w", errdefs.NoSuch(errdefs.Value, name, dumpOutputs))
+		return fmt.Errorf("--output: %w", errdefs.UnknownName(errdefs.Value, name, dumpOutputs))
 	}
 	if o.Limit < 0 {
 		return fmt.Errorf("--limit: %w", wrongValue("int", strconv.Itoa(o.Limit)))

@@ -68,7 +68,7 @@ func (w *setup) config() (config.Config, error) {
 		return c, fmt.Errorf("--nodes: %w", config.SizeError(w.nodes))
 	}
 	if near := config.ProfileNames(); !slices.Contains(near, w.profile) {
-		return c, fmt.Errorf("--profile: %w", errdefs.NoSuch(errdefs.Profile, w.profile, near))
+		return c, fmt.Errorf("--profile: %w", errdefs.UnknownName(errdefs.Profile, w.profile, near))
 	}
 	if w.fast {
 		c.Timing = config.Localhost(w.nodes, w.seed).Timing

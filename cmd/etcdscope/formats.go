@@ -60,7 +60,7 @@ func (r *recordCmd) files() (files []outputFile, err error) {
 		at := slices.Index(ends, strings.ToLower(end))
 		switch {
 		case at < 0:
-			return nil, fmt.Errorf("--out %s: %w", name, errdefs.NoSuch(errdefs.Format, end, ends))
+			return nil, fmt.Errorf("--out %s: %w", name, errdefs.UnknownName(errdefs.Format, end, ends))
 		case ends[at] == ".mp4":
 			files = append(files, r.videoFile(formats[at], name))
 		case ends[at] == ".srt":

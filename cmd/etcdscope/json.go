@@ -172,7 +172,7 @@ func makeMessage(m *transport.Message) messageJSON {
 		ID: m.ID, Type: m.Type.String(), From: uint64(m.From), To: uint64(m.To), Term: uint64(m.Term),
 		LogTerm: uint64(m.LogTerm), Index: uint64(m.Index), Commit: uint64(m.Commit), Reject: m.Reject,
 		RejectHint: uint64(m.RejectHint), Context: m.Context, SenderIncarnation: m.SenderIncarnation,
-		SentAtUS: int64(m.SentAt), SentBy: m.SentBy, Op: uint64(m.Op), Duplicate: m.Duplicate,
+		SentAtUS: int64(m.SentAt), SentBy: m.SendEvent, Op: uint64(m.Op), Duplicate: m.Duplicate,
 	}
 	for i := range m.Entries {
 		x := &m.Entries[i]

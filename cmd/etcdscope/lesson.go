@@ -68,7 +68,7 @@ func findStep(name string) (l *lessons.Lesson, step string, err error) {
 		steps = append(steps, l.Steps[i].ID)
 	}
 	if !slices.Contains(steps, step) {
-		return nil, "", errdefs.NoSuch(errdefs.Step, step, steps)
+		return nil, "", errdefs.UnknownName(errdefs.Step, step, steps)
 	}
 	return l, step, nil
 }
@@ -85,7 +85,7 @@ func findLesson(id string) (*lessons.Lesson, error) {
 		}
 		return lessons.Parse(filepath.Base(id), []byte(text))
 	}
-	return nil, errdefs.NoSuch(errdefs.Lesson, id, append(lessonIDs(), "list", "new", "verify", "trace"))
+	return nil, errdefs.UnknownName(errdefs.Lesson, id, append(lessonIDs(), "list", "new", "verify", "trace"))
 }
 
 // completeLessons completes lesson IDs. It loads the course only when the shell requests completions.

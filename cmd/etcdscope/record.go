@@ -167,7 +167,7 @@ func findLessonOrDemo(args []string) (*lessons.Lesson, error) {
 	switch {
 	case len(args) == 2 && args[0] == "demo":
 		if !isDemo {
-			return nil, errdefs.NoSuch(errdefs.Demo, name, lessons.DemoNames())
+			return nil, errdefs.UnknownName(errdefs.Demo, name, lessons.DemoNames())
 		}
 		return demo, nil
 	case len(args) == 2 && args[0] == "lesson", strings.HasSuffix(name, ".md"):
@@ -221,7 +221,7 @@ func (r *recordCmd) record(left []outputFile, open record.MultiWriter, m *tui.Ap
 func suggestMarks(err error) error {
 	var none record.MarkNotFoundError
 	if errors.As(err, &none) {
-		return fmt.Errorf("--at: %w", errdefs.NoSuch(errdefs.Mark, none.Name, none.Known))
+		return fmt.Errorf("--at: %w", errdefs.UnknownName(errdefs.Mark, none.Name, none.Known))
 	}
 	return err
 }

@@ -96,10 +96,10 @@ func (a *app) options() (tui.Options, error) {
 		Config: config.Config{Seed: sandboxSeed}, SiteURL: a.resolveSiteURL(""), View: a.view, Projector: a.projector,
 	}
 	if a.view != "" && !cue.IsScreen(a.view) {
-		return o, fmt.Errorf("--show: %w", errdefs.NoSuch(errdefs.Pane, a.view, cue.Screens()))
+		return o, fmt.Errorf("--show: %w", errdefs.UnknownName(errdefs.Pane, a.view, cue.Screens()))
 	}
 	if _, known := locale.Parse(a.langTag); !known && a.langTag != "" {
-		return o, fmt.Errorf("--lang: %w", errdefs.NoSuch(errdefs.Value, a.langTag, locale.Tags()))
+		return o, fmt.Errorf("--lang: %w", errdefs.UnknownName(errdefs.Value, a.langTag, locale.Tags()))
 	}
 	o.Lang, o.Notice = a.language(settings.LoadSettings(o.SettingsPath).Lang)
 	if o.Notice != "" && !a.interactive() {
@@ -108,7 +108,7 @@ func (a *app) options() (tui.Options, error) {
 	if a.theme != "" {
 		t, err := theme.Named(a.theme)
 		if err != nil {
-			return o, fmt.Errorf("--theme: %w", errdefs.NoSuch(errdefs.Theme, a.theme, theme.Names()))
+			return o, fmt.Errorf("--theme: %w", errdefs.UnknownName(errdefs.Theme, a.theme, theme.Names()))
 		}
 		o.Theme = &t
 	}

@@ -95,7 +95,7 @@ func (h *runCmd) run(name string, out *bufio.Writer) error {
 		h.events = name
 	}
 	if !slices.Contains(eventFormats, h.events) {
-		return fmt.Errorf("--events: %w", errdefs.NoSuch(errdefs.Value, h.events, eventFormats))
+		return fmt.Errorf("--events: %w", errdefs.UnknownName(errdefs.Value, h.events, eventFormats))
 	}
 	until, err := h.predicate()
 	if err != nil {

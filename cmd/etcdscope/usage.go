@@ -23,7 +23,7 @@ func noArgs(c *cobra.Command, args []string) error {
 	if line := strings.Join(args, " "); !c.HasParent() && command.IsCommandWord(args[0]) {
 		return &errdefs.CommandError{Reason: errdefs.SimulatorCommand, Text: line}
 	}
-	return errdefs.NoSuch(errdefs.Command, args[0], commandNames(c))
+	return errdefs.UnknownName(errdefs.Command, args[0], commandNames(c))
 }
 
 // atMost rejects more than n arguments, with the usage line as a hint.
@@ -55,7 +55,7 @@ func helpCommand(root *cobra.Command) *cobra.Command {
 		RunE: func(_ *cobra.Command, args []string) error {
 			found, rest, err := root.Find(args)
 			if err != nil || len(rest) > 0 {
-				return errdefs.NoSuch(errdefs.Command, args[len(args)-1], commandNames(found))
+				return errdefs.UnknownName(errdefs.Command, args[len(args)-1], commandNames(found))
 			}
 			found.InitDefaultHelpFlag()
 			return found.Help()
@@ -90,7 +90,7 @@ func flagError(c *cobra.Command, err error) error {
 	case missing.GetSpecifiedShortnames() != "":
 		name = "-" + missing.GetSpecifiedShortnames()
 	}
-	return errdefs.NoSuch(errdefs.Flag, name, flagNames(c))
+	return errdefs.UnknownName(errdefs.Flag, name, flagNames(c))
 }
 
 var invalidValue = regexp.MustCompile(`^invalid argument (".*") for "(?:-\w, )?--([\w-]+)" flag`)
@@ -111,7 +111,7 @@ func wrongValue(of, quoted string) error {
 		text = quoted
 	}
 	if of == "bool" {
-		return errdefs.NoSuch(errdefs.Value, text, []string{"true", "false"})
+		return errdefs.UnknownName(errdefs.Value, text, []string{"true", "false"})
 	}
 	return &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, Limit: math.MaxInt64}
 }

@@ -155,7 +155,7 @@ func hypothesesOf(e *event.Event, c *fault.Change, newest int64) (out []hypothes
 }
 
 // diskCauses maps disk faults to causes.
-var diskCauses = map[fault.DiskVerb]Cause{
+var diskCauses = map[fault.DiskOp]Cause{
 	fault.DiskLoseFsync: FsyncIgnored, fault.DiskMisdirect: DiskCorrupted, fault.DiskFlip: DiskCorrupted,
 	fault.DiskFsyncError: SyncFailed,
 }

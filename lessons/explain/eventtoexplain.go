@@ -10,7 +10,7 @@ import (
 func EventToExplain(s *Instant, message uint64, selected raft.ID) uint64 {
 	for _, f := range s.View.InFlight {
 		if f.ID == message {
-			return f.SentBy
+			return f.SendEvent
 		}
 	}
 	for _, level := range [...]event.Level{event.LevelSummary, event.LevelProtocol, event.LevelBytes} {

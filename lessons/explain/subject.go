@@ -45,7 +45,7 @@ func MemberSituation(v *state.View, id raft.ID) Situation {
 func MessageSituation(v *state.View, m *transport.Message) Situation {
 	g := ConnectivityOf(v)
 	out := Situation{
-		Kind: Leading, Member: m.From, Peer: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Quorum,
+		Kind: Leading, Member: m.From, Peer: m.To, Term: m.Term, Event: m.SendEvent, At: m.SentAt, Quorum: g.Quorum,
 		Voters: g.Voters,
 	}
 	switch m.Type {

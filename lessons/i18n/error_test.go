@@ -89,7 +89,7 @@ func TestErrorKeepsSurroundingText(t *testing.T) {
 		{fmt.Errorf("a.txt:3: no such command"), "a.txt:3: no such command"},
 		{&errdefs.CommandError{Reason: errdefs.BadNumber, Text: "9", Limit: 7, Column: 5}, "数字 9 无效（第 5 列）：应为 0 到 7 的整数"},
 		{&errdefs.CommandError{Reason: errdefs.Missing, Hint: "x", Line: 2, Column: 3}, "缺少参数（第 2 行第 3 列）：请用 x"},
-		{errdefs.NoSuch(errdefs.Rule, "a b", []string{"x", "y"}), `没有规则 "a b"：应为 x 或 y`},
+		{errdefs.UnknownName(errdefs.Rule, "a b", []string{"x", "y"}), `没有规则 "a b"：应为 x 或 y`},
 		{errors.Join(down, &errdefs.CommandError{Reason: errdefs.MemberNotPaused, Member: 3}), "n2 没有暂停\nn3 没有暂停"},
 	} {
 		if got := Error(Chinese, c.err); got != c.want {

@@ -9,14 +9,14 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// MaxLine is the maximum length of an input line in bytes.
-const MaxLine = 4096
+// MaxLineLen is the maximum length of an input line in bytes.
+const MaxLineLen = 4096
 
 // Word is a token with its quotes and escapes removed.
 type Word struct {
-	Text string
-	Col  int  // 1-based rune position
-	Bare bool // does not start with a quote or escape, so it may be a flag or keyword
+	Text     string
+	Col      int  // 1-based rune position
+	Unquoted bool // does not start with a quote or escape, so it may be a flag or keyword
 }
 
 // Reader splits a line into words like a shell. Spaces separate words, double quotes allow backslash escapes, single
@@ -72,7 +72,7 @@ func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
 	if l.AtEnd() {
 		return Word{}, false, nil
 	}
-	w = Word{Col: l.pos + 1, Bare: true}
+	w = Word{Col: l.pos + 1, Unquoted: true}
 	if l.Punctuation && strings.ContainsRune(";()", l.runes[l.pos]) {
 		w.Text = string(l.runes[l.pos])
 		l.pos++
@@ -87,12 +87,12 @@ func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
 		}
 		switch r {
 		case '"', '\'':
-			w.Bare = w.Bare && b.Len() > 0 // --user="a b" is still a flag
+			w.Unquoted = w.Unquoted && b.Len() > 0 // --user="a b" is still a flag
 			if err := l.quoted(&b, r); err != nil {
 				return w, false, err
 			}
 		case '\\':
-			w.Bare = w.Bare && b.Len() > 0
+			w.Unquoted = w.Unquoted && b.Len() > 0
 			if err := l.escape(&b); err != nil {
 				return w, false, err
 			}
@@ -105,7 +105,8 @@ func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
 	return w, true, nil
 }
 
-// ends reports whether the punctuation character r terminates the current word. depth tracks open parentheses.
+// ends reports whether the punctuation character r terminates the current word. The parameter depth counts the
+// parentheses that are open within the word.
 func (l *Reader) ends(r rune, depth *int) bool {
 	switch {
 	case !l.Punctuation:

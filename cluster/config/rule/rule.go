@@ -1,5 +1,5 @@
-// Package rule uses reflection to find the rules that a component allows to be disabled. The component declares a
-// struct with one bool field per rule, which is true when the rule is off. Struct tags give the rule's name and source:
+// Package rule uses reflection to list the rules of a component that can be disabled. The component declares a struct
+// with one bool field per rule, which is true when the rule is off. Struct tags give the rule's name and source:
 //
 //	NoNoop bool `rule:"noop" source:"Raft §8, thesis §6.4"`
 //

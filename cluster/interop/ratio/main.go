@@ -19,7 +19,7 @@ import (
 	"time"
 )
 
-// ours is the baseline implementation.
+// ours is the name of etcdscope's implementation, against which the others are compared.
 const ours = "etcdscope"
 
 func main() {

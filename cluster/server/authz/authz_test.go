@@ -16,13 +16,13 @@ import (
 func newChecker(t *testing.T) (Checker, auth.Info) {
 	c := Checker{Users: auth.New(auth.Config{Second: 1}), Leases: lease.New(lease.Config{})}
 	for _, r := range []api.Auth{
-		{Verb: api.UserAdd, User: auth.Root, NoPassword: true},
-		{Verb: api.UserGrantRole, User: auth.Root, Role: auth.Root},
-		{Verb: api.UserAdd, User: "alice", NoPassword: true},
-		{Verb: api.RoleAdd, Role: "writer"},
-		{Verb: api.RoleGrantPermission, Role: "writer", Access: auth.Write, Key: []byte("own")},
-		{Verb: api.UserGrantRole, User: "alice", Role: "writer"},
-		{Verb: api.AuthEnable},
+		{Method: api.UserAdd, User: auth.Root, NoPassword: true},
+		{Method: api.UserGrantRole, User: auth.Root, Role: auth.Root},
+		{Method: api.UserAdd, User: "alice", NoPassword: true},
+		{Method: api.RoleAdd, Role: "writer"},
+		{Method: api.RoleGrantPermission, Role: "writer", Access: auth.Write, Key: []byte("own")},
+		{Method: api.UserGrantRole, User: "alice", Role: "writer"},
+		{Method: api.AuthEnable},
 	} {
 		if _, _, err := Apply(c.Users, wire.AuthRequest(&r, "", ""), nil); err != nil {
 			t.Fatal(err)

@@ -12,7 +12,7 @@ import (
 // hashed; the other argument is empty.
 func AuthRequest(a *api.Auth, password, hashed string) *pb.InternalRaftRequest {
 	req := &pb.InternalRaftRequest{}
-	switch a.Verb {
+	switch a.Method {
 	case api.AuthEnable:
 		req.AuthEnable = &pb.AuthEnableRequest{}
 	case api.AuthDisable:
@@ -46,7 +46,7 @@ func AuthRequest(a *api.Auth, password, hashed string) *pb.InternalRaftRequest {
 
 // roleRequest fills in req for a request about roles.
 func roleRequest(req *pb.InternalRaftRequest, a *api.Auth) {
-	switch a.Verb {
+	switch a.Method {
 	case api.RoleAdd:
 		req.AuthRoleAdd = &pb.AuthRoleAddRequest{Name: a.Role}
 	case api.RoleDelete:

@@ -93,7 +93,7 @@ func parseBody(m proto.Message) api.Body {
 	if b := parseMaintenance(m); b != nil {
 		return b
 	}
-	if a := parseAuth(m); a.Verb != 0 {
+	if a := parseAuth(m); a.Method != 0 {
 		return &a
 	}
 	return nil
@@ -165,33 +165,33 @@ func parseMaintenance(m proto.Message) api.Body {
 	return nil
 }
 
-// parseAuth converts a request about users and roles. The Verb of the result is 0 if m is not such a request.
+// parseAuth converts a request about users and roles. The result's Method is 0 if m is not such a request.
 func parseAuth(m proto.Message) api.Auth {
 	switch r := m.(type) {
 	case *pb.AuthenticateRequest:
-		return api.Auth{Verb: api.Authenticate, User: r.Name, Password: r.Password}
+		return api.Auth{Method: api.Authenticate, User: r.Name, Password: r.Password}
 	case *pb.AuthEnableRequest:
-		return api.Auth{Verb: api.AuthEnable}
+		return api.Auth{Method: api.AuthEnable}
 	case *pb.AuthDisableRequest:
-		return api.Auth{Verb: api.AuthDisable}
+		return api.Auth{Method: api.AuthDisable}
 	case *pb.AuthStatusRequest:
-		return api.Auth{Verb: api.AuthStatus}
+		return api.Auth{Method: api.AuthStatus}
 	case *pb.AuthUserAddRequest:
 		return api.Auth{
-			Verb: api.UserAdd, User: r.Name, Password: r.Password, NoPassword: r.Options.GetNoPassword(),
+			Method: api.UserAdd, User: r.Name, Password: r.Password, NoPassword: r.Options.GetNoPassword(),
 		}
 	case *pb.AuthUserDeleteRequest:
-		return api.Auth{Verb: api.UserDelete, User: r.Name}
+		return api.Auth{Method: api.UserDelete, User: r.Name}
 	case *pb.AuthUserGetRequest:
-		return api.Auth{Verb: api.UserGet, User: r.Name}
+		return api.Auth{Method: api.UserGet, User: r.Name}
 	case *pb.AuthUserListRequest:
-		return api.Auth{Verb: api.UserList}
+		return api.Auth{Method: api.UserList}
 	case *pb.AuthUserChangePasswordRequest:
-		return api.Auth{Verb: api.UserPasswd, User: r.Name, Password: r.Password}
+		return api.Auth{Method: api.UserPasswd, User: r.Name, Password: r.Password}
 	case *pb.AuthUserGrantRoleRequest:
-		return api.Auth{Verb: api.UserGrantRole, User: r.User, Role: r.Role}
+		return api.Auth{Method: api.UserGrantRole, User: r.User, Role: r.Role}
 	case *pb.AuthUserRevokeRoleRequest:
-		return api.Auth{Verb: api.UserRevokeRole, User: r.Name, Role: r.Role}
+		return api.Auth{Method: api.UserRevokeRole, User: r.Name, Role: r.Role}
 	}
 	return parseRole(m)
 }
@@ -199,20 +199,20 @@ func parseAuth(m proto.Message) api.Auth {
 func parseRole(m proto.Message) api.Auth {
 	switch r := m.(type) {
 	case *pb.AuthRoleAddRequest:
-		return api.Auth{Verb: api.RoleAdd, Role: r.Name}
+		return api.Auth{Method: api.RoleAdd, Role: r.Name}
 	case *pb.AuthRoleDeleteRequest:
-		return api.Auth{Verb: api.RoleDelete, Role: r.Role}
+		return api.Auth{Method: api.RoleDelete, Role: r.Role}
 	case *pb.AuthRoleGetRequest:
-		return api.Auth{Verb: api.RoleGet, Role: r.Role}
+		return api.Auth{Method: api.RoleGet, Role: r.Role}
 	case *pb.AuthRoleListRequest:
-		return api.Auth{Verb: api.RoleList}
+		return api.Auth{Method: api.RoleList}
 	case *pb.AuthRoleGrantPermissionRequest:
 		return api.Auth{
-			Verb: api.RoleGrantPermission, Role: r.Name, Access: auth.Access(r.Perm.GetPermType()),
+			Method: api.RoleGrantPermission, Role: r.Name, Access: auth.Access(r.Perm.GetPermType()),
 			Key: r.Perm.GetKey(), End: api.DecodeRangeEnd(r.Perm.GetRangeEnd()),
 		}
 	case *pb.AuthRoleRevokePermissionRequest:
-		return api.Auth{Verb: api.RoleRevokePermission, Role: r.Role, Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd)}
+		return api.Auth{Method: api.RoleRevokePermission, Role: r.Role, Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd)}
 	}
 	return api.Auth{}
 }

@@ -94,7 +94,7 @@ func (s *Search) checkWithTimeout(r fuzz.Run, stopAt string) response {
 		return o
 	case <-timeout.Done(): // the goroutine cannot be stopped, so it is abandoned
 		how := invariant.Violation{Name: "ends", Kind: invariant.RunTimedOut, N: int(runTimeout.Seconds())}
-		f := fuzz.Failure{Violation: how, Counterexample: r, Consumed: len(r.Lines), OriginalNodes: r.Config.Nodes}
+		f := fuzz.Failure{Violation: how, Counterexample: r, LinesExecuted: len(r.Lines), OriginalNodes: r.Config.Nodes}
 		return response{&fuzz.Result{Seed: r.Config.Seed, Failures: []fuzz.Failure{f}}, nil}
 	}
 }

@@ -46,7 +46,7 @@ func Lookup(word string) (*Concept, error) {
 			known = append(known, names...)
 		}
 	}
-	err := errdefs.NoSuch(errdefs.GlossaryTerm, word, known)
+	err := errdefs.UnknownName(errdefs.GlossaryTerm, word, known)
 	err.Alternatives, err.Hint = nil, "docs/glossary.md"
 	return nil, err
 }

@@ -142,7 +142,7 @@ func (w *network) drawMessage(b *bundle, labels []string) bool {
 }
 
 func messageSelection(m *transport.Message) view.Selection {
-	return view.Selection{Kind: view.Message, Message: m.ID, Event: m.SentBy}
+	return view.Selection{Kind: view.Message, Message: m.ID, Event: m.SendEvent}
 }
 
 // withMark adds mark to a label. An arrow goes on the side that faces the receiver; any other mark goes in front.

@@ -148,7 +148,7 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 		chip = p.c.Motion.Solid
 	}
 	r := p.chip(from, to, p.fraction(msg.SentAt, msg.DeliverAt), chip, text)
-	p.selectable(r, view.Selection{Kind: view.Message, Message: msg.ID, Event: msg.SentBy})
+	p.selectable(r, view.Selection{Kind: view.Message, Message: msg.ID, Event: msg.SendEvent})
 }
 
 // peerStatus returns the status of the pipe to one peer. The replicate step applies to all peers; other steps apply

@@ -107,6 +107,6 @@ func afterFsync(in *view.Input, arrows []arrow) bool {
 	if len(arrows) == 0 || arrows[0].message == nil {
 		return false
 	}
-	e := eventAt(in, arrows[0].message.SentBy)
+	e := eventAt(in, arrows[0].message.SendEvent)
 	return e != nil && e.Kind == event.FsyncDone
 }

@@ -23,7 +23,7 @@ func (d *diagram) causeRows(in *view.Input) []int {
 			}
 		}
 		if e.Msg != nil {
-			if i, ok := d.messageRow(e.Msg.ID, e.Msg.SentBy); ok {
+			if i, ok := d.messageRow(e.Msg.ID, e.Msg.SendEvent); ok {
 				rows = append(rows, i)
 			}
 		}

@@ -141,7 +141,7 @@ func (b *builder) readDelivery(e *event.Event) {
 	case e.Kind != event.Lost:
 	case isResponse(m) && (b.all || !isHeartbeat(m) || m.Context != 0):
 		b.add(e, row{kind: receiveRow, received: e.Msg})
-	case m.Type == raft.MsgHeartbeat && m.Routine && m.SentBy > b.idle.after:
+	case m.Type == raft.MsgHeartbeat && m.Routine && m.SendEvent > b.idle.after:
 		b.idle.lost++
 	}
 }

@@ -37,9 +37,9 @@ func (v *View) Prefetch(in *view.Input, n uint64) { v.diagram.advance(in, n) }
 func (r *row) selection(n int) view.Selection {
 	switch r.kind {
 	case sendRow:
-		return view.Selection{Kind: view.Message, Message: r.messages[n].ID, Event: r.messages[n].SentBy}
+		return view.Selection{Kind: view.Message, Message: r.messages[n].ID, Event: r.messages[n].SendEvent}
 	case receiveRow:
-		return view.Selection{Kind: view.Message, Message: r.received.ID, Event: r.received.SentBy}
+		return view.Selection{Kind: view.Message, Message: r.received.ID, Event: r.received.SendEvent}
 	}
 	return view.Selection{Kind: view.Event, Event: r.id}
 }

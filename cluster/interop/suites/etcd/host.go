@@ -48,13 +48,13 @@ func runHost(socket string) error {
 				if err := h.serve(conn); err != nil {
 					fmt.Fprintln(conn, err) //nolint:errcheck // the process may have exited
 				}
-				conn.Close() //nolint:errcheck // as above
+				conn.Close() //nolint:errcheck // the process may have exited
 			}()
 		}
 	}()
 	fmt.Println("ready")
 	_, err = io.Copy(io.Discard, os.Stdin)
-	h.mu.Lock() // never unlocked
+	h.mu.Lock() // never unlocked, because the host is shutting down
 	h.end()
 	return errors.Join(append(h.problems, err, l.Close())...)
 }
@@ -95,8 +95,9 @@ func (h *host) serve(conn net.Conn) error {
 	return errors.Join(err, c.cluster.Exec(fmt.Sprint("crash n", id)))
 }
 
-// join assigns a member to a process. A known data directory means a restart. Otherwise the process is an initial
-// member of the current cluster or, if that is complete, of the next.
+// join assigns a simulated member to a process that has connected. If the host already knows the process's data
+// directory, the member restarts. Otherwise the process becomes an initial member of the current cluster or, if that
+// cluster has all its members, of a new one.
 func (h *host) join(f *flags) (c *bootstrap, id raft.ID, again bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
