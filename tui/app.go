@@ -12,8 +12,8 @@ import (
 	"etcdscope/tui/settings"
 )
 
-// App is the interactive program. It is not safe for concurrent use: only its EventLoop, or a caller that drives it
-// without one, may call its methods.
+// App is the interactive program. It is not safe for concurrent use: its methods must be called from one goroutine,
+// normally the one that runs the EventLoop.
 type App struct {
 	opt     Options
 	session *session.Session
@@ -94,7 +94,7 @@ func (a *App) start() error {
 	case o.Sandbox:
 		return startSandbox(a)
 	}
-	return a.Menu()
+	return a.ShowHome()
 }
 
 // attach closes the current session and shows s, paused, under the control of m.
@@ -117,7 +117,7 @@ func (a *App) setMode(m mode) {
 	a.keys.bind(m.bindings(), a.twin.bindings(), globalBindings(a))
 }
 
-// Close releases the session and everything that depends on it.
+// Close closes the session and releases the App's other resources.
 func (a *App) Close() error {
 	a.clock.endPlayback()
 	a.server.close()
@@ -145,8 +145,8 @@ func (a *App) confirmQuit() {
 	a.dialogs.Open(&dialog.Confirm{Text: a.look.t("notice.quit-unsaved"), Yes: a.Quit})
 }
 
-// confirmLeave calls leave, which abandons the session, asking for confirmation first if unsaved commands would be
-// lost.
+// confirmLeave calls leave, a function that closes the current session. If the session has unsaved commands,
+// confirmLeave first asks the user for confirmation.
 func (a *App) confirmLeave(leave func()) {
 	if !a.mode.unsaved() {
 		leave()
@@ -175,8 +175,8 @@ func (a *App) UserSession() *session.Session {
 	return a.session
 }
 
-// Report shows err to the user. A nil error is ignored.
-func (a *App) Report(err error) {
+// ShowError shows err to the user. A nil error is ignored.
+func (a *App) ShowError(err error) {
 	a.notices.report(err)
 	a.dirty = true
 }

@@ -33,7 +33,7 @@ func open(t testing.TB, o Options, w, h int) *user {
 	if o.Sessions.Dir == "" {
 		o.Sessions.Dir = t.TempDir()
 	}
-	o.Onboarding = (*App).Menu
+	o.Onboarding = (*App).ShowHome
 	m, err := New(o)
 	if err != nil {
 		t.Fatal(err)

@@ -66,7 +66,8 @@ func (a *App) SetBackground(dark bool) {
 	}
 }
 
-// UseASCII switches to ASCII glyphs and shows a warning. It is meant for terminals that draw symbols two cells wide.
+// UseASCII switches to ASCII glyphs and shows a warning. Call it if the terminal draws Unicode symbols two cells wide,
+// which would misalign the screen.
 func (a *App) UseASCII() {
 	a.look.ascii, a.dirty = true, true
 	a.look.setTheme(a.look.theme)

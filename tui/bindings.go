@@ -103,8 +103,8 @@ func historyBindings(h history) []binding {
 	)
 }
 
-// programBindings returns the general key bindings. It includes keys that App.Key handles directly, so that the help
-// lists them.
+// programBindings returns the key bindings that control the program itself. The list includes keys that App.Key handles
+// directly, so that those keys appear in the help.
 func programBindings(a *App) []binding {
 	return inGroup(programKeys,
 		binding{name: "prompt", keys: keys(":"), doKey: a.Key},

@@ -12,7 +12,8 @@ import (
 	"etcdscope/tui/playback"
 )
 
-// maxFrameGap limits the wall time that one frame accounts for, so that virtual time does not jump after a stall.
+// maxFrameGap is the maximum wall time by which one frame advances the clock, so that virtual time does not jump after
+// the process has stalled.
 const maxFrameGap = 100 * time.Millisecond
 
 // playClock advances virtual time as wall time passes. It either runs the session, or plays back a range of the
@@ -30,9 +31,9 @@ type playClock struct {
 	fraction  float64    // fraction of a microsecond not yet added to shown
 	lastFrame time.Time  // wall time of the previous frame; zero after a pause
 
-	violations    int    // violation count at the previous position
+	violations    int    // number of invariant violations at the previous position
 	pausedAt      uint64 // ID of the event at which a violation paused the run
-	interruptible bool   // whether a key press may suspend the current work until the next frame
+	interruptible bool   // whether a key press may suspend the simulation until the next frame
 }
 
 // reset pauses the clock at the current position of a new session.
@@ -231,7 +232,7 @@ func (c *playClock) frameContext() *playback.FrameContext {
 	}
 }
 
-// playFrom plays back what has happened since the event with the given ID.
+// playFrom starts an animated playback of the history from the event with the given ID to the current position.
 func (c *playClock) playFrom(id uint64) {
 	a := c.app
 	clone, err := a.session.Clone()
@@ -258,8 +259,8 @@ func (c *playClock) endPlayback() {
 	}
 }
 
-// Advance advances the App by the given wall time and reports whether it is still animating. It is meant for callers
-// without an EventLoop. The rate of virtual time depends on the most recently drawn frame.
+// Advance advances the App by the given wall time and reports whether the App is still animating. It is meant for
+// callers without an EventLoop. The ratio of virtual time to wall time depends on what the most recent frame showed.
 func (a *App) Advance(wall time.Duration) bool {
 	if a.clock.animating() {
 		a.clock.advance(wall)
@@ -297,9 +298,9 @@ func (a *App) StopPlayback() error {
 	return err
 }
 
-// Segment returns the 1-based number and the caption of the current demo segment. The number is 0 if no demo is
+// DemoSegment returns the 1-based number and the caption of the current demo segment. The number is 0 if no demo is
 // playing.
-func (a *App) Segment() (int, i18n.String) {
+func (a *App) DemoSegment() (int, i18n.String) {
 	n, segment := a.clock.player.Segment()
 	return n, segment.Text
 }

@@ -12,8 +12,8 @@ import (
 	"etcdscope/tui/screen"
 )
 
-// controller is the behavior of one mode. The App calls the hooks of all controllers in the order of App.controllers.
-// A controller embeds noHooks and overrides the hooks that it needs.
+// controller is a set of hooks that implements one mode or optional feature of the App. The App calls each hook on all
+// controllers, in the order of App.controllers. An implementation embeds noHooks and overrides the hooks that it needs.
 type controller interface {
 	// beforeCommand is called before a parsed command runs. It reports whether the controller handled the command.
 	beforeCommand(line string, call *command.Call) bool
@@ -74,14 +74,17 @@ type mode interface {
 	// nextPut returns the command line for the put key and the member that will receive the request.
 	nextPut(selected raft.ID) (line string, via raft.ID)
 
-	// featured returns the violation that the banner reports, or the zero value.
+	// featured selects, from all invariant violations of the run, the one to report in the banner. It returns the zero
+	// value if there is none.
 	featured(all []session.Violation) session.Violation
 
-	// pausesFor reports whether the simulation should pause for the added violations, given the earlier ones.
+	// pausesFor reports whether the simulation should pause because of newly detected invariant violations (added).
+	// earlier holds the violations that were already known.
 	pausesFor(earlier, added []session.Violation) bool
 }
 
-// controllers returns all controllers. The driver is last so that its caption overrides the others.
+// controllers returns all controllers in the order in which their hooks are called. The driver is last so that its
+// caption overrides the banner text set by the others.
 func (a *App) controllers() [5]controller {
 	return [...]controller{&a.server, a.mode, &a.twin, &a.web, &a.driver}
 }

@@ -16,7 +16,8 @@ import (
 	"etcdscope/tui/view/views"
 )
 
-// panel pairs a screen with the input of its most recent frame. A twin run uses a second panel.
+// panel pairs a screen with the input from which the screen was last drawn. A twin run (two runs shown side by side)
+// has one panel per run.
 type panel struct {
 	*screen.Screen
 	in screen.Input
@@ -56,7 +57,7 @@ func (d *display) show(name string) {
 	d.main.Show(name)
 }
 
-// jump shows a view with s selected. Esc returns to the current view.
+// jump switches to another view and selects s. It remembers the previous view so that esc can return there.
 func (d *display) jump(name string, s view.Selection) {
 	from := d.returnTo
 	if from == "" && d.main.Current() != name {
@@ -126,7 +127,7 @@ func (d *display) back() bool {
 	return true
 }
 
-// member returns the selected member, or raft.None if the focused run has no such member.
+// member returns the selected member, or raft.None if that member does not exist in the run that has the focus.
 func (d *display) member() raft.ID {
 	if int(d.selection.Member) > len(d.app.twin.focused().View().Members) {
 		return raft.None
@@ -206,7 +207,7 @@ func (d *display) input() *screen.Input {
 	return in
 }
 
-// Sentence returns the banner's sentence about the current situation in the given language.
-func (a *App) Sentence(l i18n.Lang) string {
+// BannerText returns the banner's sentence about the current situation in the given language.
+func (a *App) BannerText(l i18n.Lang) string {
 	return a.display.main.Sentence(l, a.display.main.in.Names)
 }

@@ -82,8 +82,8 @@ func (a *App) drawScreen(r frame.Rect) frame.Rect {
 	return r
 }
 
-// drawLastRow draws the key bar or the prompt's help into row. The prompt covers the last row of body, and the notice
-// covers the last rows of screenArea, so that the footers stay visible.
+// drawLastRow draws the key bar or the prompt's help into row, the last row of the window. It also draws the prompt
+// over the last row of body, and any notice over the last rows of screenArea, where the notice cannot hide the footers.
 func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
 	row, hasKeys := a.driver.drawKeyBar(row)
 	if a.prompt.Open {
@@ -94,7 +94,7 @@ func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
 		return
 	}
 	title := a.look.t("screen.response")
-	// The response box may cover the lesson text, so its title explains how to close it.
+	// The box with the response may cover the lesson text, so the box's title tells the user how to close the box.
 	if l := a.lesson(); l != nil && l.usesGRPC() {
 		title = a.look.t("lesson-page.answer-closes")
 	}

@@ -12,10 +12,10 @@ import (
 // Driver customizes an App for a presentation, a recording or the onboarding. All fields are optional and may be
 // changed between calls to the App.
 type Driver struct {
-	Caption  string                             // replaces the banner's sentence
-	Side     func(f *frame.Frame, r frame.Rect) // draws the side column
-	Decorate func(in *screen.Input)             // modifies the screen's input
-	Blank    bool                               // whether the screen is black
+	Caption     string                             // replaces the banner's sentence
+	DrawSidebar func(f *frame.Frame, r frame.Rect) // draws the side column
+	Decorate    func(in *screen.Input)             // modifies the screen's input
+	Blank       bool                               // whether the screen is black
 
 	// KeyBar draws in the last row and returns the area that remains for the App's key bar.
 	KeyBar func(f *frame.Frame, r frame.Rect) frame.Rect
@@ -86,16 +86,17 @@ func (c *driverController) decorate(in *screen.Input) {
 	if c.Caption != "" {
 		in.Cue = &screen.Cue{Narration: i18n.Narration{Text: c.Caption}}
 	}
-	if c.Side != nil {
-		in.Side, in.NoHints = c.Side, true
+	if c.DrawSidebar != nil {
+		in.Side, in.NoHints = c.DrawSidebar, true
 	}
 	if c.Decorate != nil {
 		c.Decorate(in)
 	}
 }
 
-// drawKeyBar calls Driver.KeyBar. It returns the area for the App's key bar and reports whether that bar is shown. If
-// the driver uses the whole row, the App's bar is shown only while the prompt or a dialog is open.
+// drawKeyBar lets the driver draw in the last row by calling Driver.KeyBar. It returns the area left for the App's own
+// key bar and reports whether to draw that key bar. If the driver uses the whole row, the App's key bar is drawn only
+// while the prompt or a dialog is open.
 func (c *driverController) drawKeyBar(row frame.Rect) (rest frame.Rect, shown bool) {
 	if !c.active() || c.KeyBar == nil {
 		return row, true

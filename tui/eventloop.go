@@ -10,8 +10,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Frontend displays the program in a terminal or a web page. The EventLoop may call its methods in the middle of a
-// command, so they must access the App only through EventLoop.Do.
+// Frontend displays the program in a terminal or a web page. The EventLoop may call a Frontend's methods in the middle
+// of a command, so those methods must access the App only through EventLoop.Do.
 type Frontend interface {
 	// Show displays a frame, which will not be modified afterward. It must not block.
 	Show(f *frame.Frame)
@@ -86,7 +86,7 @@ func (l *EventLoop) input(f func(a *App)) {
 	}})
 }
 
-// Do queues f. It runs after all pending user input.
+// Do queues f to be called on the loop's goroutine after all pending user input has been handled.
 func (l *EventLoop) Do(f func(a *App)) { l.inbox.put(task{run: f}) }
 
 func (l *EventLoop) wake() { l.Do(func(*App) {}) }
@@ -97,8 +97,8 @@ func (l *EventLoop) Quit() {
 	l.wake()
 }
 
-// Run runs a until the user quits, and closes it. After a panic it returns a session.Crash, so that the caller can
-// restore the terminal and save the user's work.
+// Run runs the App until the user quits, and then closes the App. If the App panics, Run returns a session.Crash error,
+// so that the caller can restore the terminal and save the user's work.
 func (l *EventLoop) Run(a *App, f Frontend) (err error) {
 	defer func() {
 		l.app = nil
@@ -141,7 +141,7 @@ func (l *EventLoop) drain() {
 	}
 }
 
-// handle runs a task and carries out its effects.
+// handle runs a queued task and then performs the side effects that the App requested, such as a clipboard copy.
 func (l *EventLoop) handle(t task) {
 	a := l.app
 	if t.key != "" && l.staleRepeat(t) {
@@ -166,11 +166,13 @@ func (l *EventLoop) handle(t task) {
 	}
 }
 
-// maxRepeatDelay is how long the repeat of a held key may wait in the queue. Keys repeat about thirty times a second,
-// and a step may take longer than that, so the program would otherwise keep going after the key is released.
+// maxRepeatDelay is how long an auto-repeated key press may wait in the queue before it is dropped. Keys repeat about
+// thirty times a second, and handling one press may take longer than that interval. Without the limit, the program
+// would keep stepping after the key is released.
 const maxRepeatDelay = 300 * time.Millisecond
 
-// staleRepeat reports whether a key is a repeat that has waited too long. Text in the prompt is never dropped.
+// staleRepeat reports whether a key press is an auto-repeat that has been queued for longer than maxRepeatDelay and
+// should be dropped. Keys typed into the prompt are never stale.
 func (l *EventLoop) staleRepeat(t task) bool {
 	repeat := t.key == l.lastKey
 	l.lastKey = t.key

@@ -13,7 +13,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// checklist returns a verdict and the conditions that it depends on.
+// checklist is a function that returns the conditions of a Raft decision, such as granting a vote or committing an
+// entry, together with the resulting verdict.
 type checklist func(l i18n.Lang) (verdict string, conditions []i18n.EvidenceLine)
 
 func evidenceOf(conditions []i18n.Condition) (lines []i18n.EvidenceLine) {
@@ -99,10 +100,10 @@ func commitConditions(l i18n.Lang, v *state.View, entry *raft.Entry) (conditions
 // markWidth is the width of the column for check marks, including the space after it.
 const markWidth = 4
 
-// drawEvidence draws a box that contains an optional reason followed by the evidence lines.
+// drawEvidence draws the box of an explanation: an optional reason, followed by the facts that support it.
 func drawEvidence(f *frame.Frame, r frame.Rect, in *view.Input, reason string, lines []i18n.EvidenceLine) {
 	colors := in.Colors()
-	r = in.Box(f, r, in.T("screen.why"), colors.Motion).Inset(1, 0)
+	r = in.DrawBox(f, r, in.T("screen.why"), colors.Motion).Inset(1, 0)
 	f.PushClip(r)
 	defer f.PopClip()
 	if reason != "" {
@@ -133,7 +134,7 @@ func drawEvidence(f *frame.Frame, r frame.Rect, in *view.Input, reason string, l
 	}
 }
 
-// drawSpan draws an interval into row, on a time axis that covers the intervals of all lines.
+// drawSpan draws the time interval of one evidence line as a bar in row. All lines share one time axis.
 func drawSpan(f *frame.Frame, row frame.Rect, in *view.Input, span explain.Span, lines []i18n.EvidenceLine) {
 	if row.Empty() {
 		return

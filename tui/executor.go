@@ -27,7 +27,7 @@ type executor struct {
 	fromKey     bool   // whether a key or a click issued the command
 
 	responses responses
-	batch     []issued // commands that one key issued, which undo reverts together
+	batch     []issued // commands issued by the last key press; undo reverts them together
 }
 
 func (x *executor) reset() { x.responses, x.batch = responses{}, nil }
@@ -108,14 +108,15 @@ func (x *executor) execute(line string, call *command.Call) {
 	}
 }
 
-// printResult shows the result of a command. unsynced holds the member states from before the command if fsync is
-// disabled, and is nil otherwise.
+// printResult shows the result of a command. If fsync is disabled, unsynced holds the members' states from before the
+// command; otherwise unsynced is nil.
 func (x *executor) printResult(line string, result *reply.Result, unsynced []*state.MemberView) {
 	a := x.app
 	x.print(line, i18n.Result(a.look.lang, result))
 	e := a.session.Event(a.session.Pos())
 	if e != nil && e.HasChange(fault.PowerLost) {
-		// A disk may flush data that was never synced. Point out that this is not guaranteed.
+		// Unsynced data may survive a power loss because the disk happened to flush it. Tell the user that this is not
+		// guaranteed.
 		if survivors := explain.UnsyncedSurvivors(unsynced, faults{a}.unsyncedMembers()); len(survivors) > 0 {
 			a.notices.info(a.look.t("result-more.lucky-disk", "members", i18n.Members(a.look.lang, survivors)))
 		}
@@ -128,7 +129,8 @@ func (x *executor) printResult(line string, result *reply.Result, unsynced []*st
 
 func (x *executor) showResponses() { x.responses.show(x.app.session.View(), &x.app.notices, x.app.w) }
 
-// reject shows the error for a failed line. If the right twin is focused, the message says that the left run failed.
+// reject shows the error of a failed command line. Commands execute in the left run of a twin pair, so if the right run
+// has the focus, the message states that the error comes from the left run.
 func (x *executor) reject(line string, err error) {
 	a := x.app
 	a.notices.report(err)
@@ -137,8 +139,8 @@ func (x *executor) reject(line string, err error) {
 	}
 }
 
-// follow shows the path of a request in the clients view. It queries the focused run, because the request may not exist
-// in the other twin.
+// follow shows the critical path of a request in the clients view. In a twin run it looks the request up in the run
+// that has the focus, because the other run may not have that request.
 func (x *executor) follow(call *command.Call) {
 	a := x.app
 	s := a.twin.focused()
@@ -158,13 +160,14 @@ func requestSelection(op *api.Op) view.Selection {
 	return view.Selection{Kind: view.Request, Op: op.ID}
 }
 
-// print shows a command's output as a notice if it fits, and otherwise in a dialog. Without output it echoes the line.
+// print shows a command's output as a notice if the output fits, and otherwise in a dialog. If there is no output,
+// print shows the command line itself.
 func (x *executor) print(line, output string) {
 	a := x.app
 	output = strings.TrimRight(output, "\n")
 	multiline := strings.Contains(output, "\n")
 	switch {
-	// Keep a notice that the command triggered; it is more important than one line of output.
+	// Do not replace a notice that the command triggered: the notice matters more than one line of output.
 	case a.notices.text != "" && !multiline:
 		return
 	case output == "":
@@ -178,9 +181,9 @@ func (x *executor) print(line, output string) {
 	a.notices.echo = x.fromKey
 }
 
-// Do executes a line without a limit on its duration, and returns its error instead of showing it. A dialog that the
-// line opens stays until the next call.
-func (a *App) Do(line string) error {
+// Execute executes a command line with no limit on the number of simulated events, and returns any error instead of
+// showing it. If the command opens a dialog, the dialog stays open until the next call.
+func (a *App) Execute(line string) error {
 	a.dialogs, a.notices.lastErr, a.dirty = nil, nil, true
 	a.session.SetEventBudget(0)
 	a.exec.dispatch(line)
@@ -189,10 +192,11 @@ func (a *App) Do(line string) error {
 	return a.notices.lastErr
 }
 
-// Play is like Do, but then plays back the virtual time that elapsed during the command, except in a twin run.
-func (a *App) Play(line string) error {
+// ExecuteAndPlay executes a command line like Execute, and then plays back the events that the command caused as an
+// animation. Twin runs have no playback.
+func (a *App) ExecuteAndPlay(line string) error {
 	from := a.session.Pos()
-	err := a.Do(line)
+	err := a.Execute(line)
 	if err == nil && !a.twin.active() {
 		a.clock.playFrom(from)
 	}

@@ -34,7 +34,8 @@ func (x *explainer) close() {
 	}
 }
 
-// why explains a stalled external request, or else the selection, or else the situation in the banner.
+// why opens an explanation. Its subject is the first of these that exists: a stalled request from an external client,
+// the selected object, or the situation that the banner describes.
 func (x *explainer) why() {
 	a := x.app
 	a.clock.endPlayback()
@@ -63,8 +64,8 @@ func (x *explainer) why() {
 	case selected.Kind == view.Entry:
 		e.checklist = commitChecklist(instant.View, selected.Member, selected.Index)
 	case selected.Member != raft.None && subject.Event == 0 && (!a.opt.Buttons || subject.Kind == explain.Leading):
-		// A recent event takes precedence over the selected member. With buttons, members are selected in order to act on
-		// them, so any situation other than a stable leader takes precedence as well.
+		// Prefer explaining a recent event to explaining the selected member. On the web page, users select a member
+		// only to apply a button to it, so there any situation other than a stable leader is also preferred.
 		subject = explain.MemberSituation(instant.View, selected.Member)
 	}
 	x.open(e, instant, subject)
@@ -89,8 +90,8 @@ func (x *explainer) pastEvent(now *explain.Instant, banner *explain.Situation) u
 	return 0
 }
 
-// isLatestChange reports whether the banner describes a steady state and the user has issued no command since the event
-// with the given ID.
+// isLatestChange reports whether the event with the given ID can be taken as the cause of the current situation: the
+// banner describes a stable leader or a partition, and the user has issued no command since that event.
 func (x *explainer) isLatestChange(id uint64, banner *explain.Situation) bool {
 	if banner.Kind != explain.Partitioned && banner.Kind != explain.Leading {
 		return false
@@ -156,7 +157,7 @@ func causalChain(s *session.Session, id uint64) []uint64 {
 	return ids
 }
 
-// violations returns the first violation of each invariant in the run that "why?" refers to.
+// violations returns the first violation of each invariant. In a twin run, it uses the run being explained.
 func (x *explainer) violations() []session.Violation {
 	return firstViolations(x.app.twin.explainedRun())
 }
@@ -171,7 +172,7 @@ func firstViolations(s *session.Session) (first []session.Violation) {
 	return first
 }
 
-// featuredIndex returns the index in all of the violation that the banner reports, or 0.
+// featuredIndex returns the position, in the slice all, of the violation that the banner reports, or 0.
 func (x *explainer) featuredIndex(all []session.Violation) int {
 	name := x.app.mode.featured(all).Name
 	return max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == name }))
@@ -220,7 +221,7 @@ func (x *explainer) follow() {
 	x.app.exec.run("follow")
 }
 
-// slowWrite reports whether the latest write is pending or slow, or a nearby write was slow.
+// slowWrite reports whether the latest write is still pending, or whether that write or another recent one was slow.
 func (x *explainer) slowWrite() bool {
 	v := x.app.twin.focused().View()
 	op := v.FindWrite("")

@@ -17,9 +17,9 @@ import (
 	"etcdscope/tui/serving"
 )
 
-// explanation is the dialog opened by the "why?" key. It pauses the simulation like other dialogs, but is drawn as part
-// of the screen: the reason in the banner and the evidence in the side column. Pressing the key again explains the
-// cause, and the view then shows the cluster at the time of that cause.
+// explanation is the dialog opened by the "why?" key. Like other dialogs it pauses the simulation, but it has no box of
+// its own: the reason is drawn in the banner and the evidence in the side column. Pressing the key again explains the
+// cause of the current subject, and the view then shows the cluster at the time of that cause.
 type explanation struct {
 	dialog.NoClick
 	app     *App
@@ -27,7 +27,7 @@ type explanation struct {
 	why     explain.Explanation
 	causes  []uint64 // causal chain of the explained event, in ascending order
 
-	rewound   bool           // whether the subject differs from the banner's and must be stated first
+	rewound   bool           // whether the subject is not the banner's situation, so the text must introduce it
 	right     bool           // whether the subject is in the right-hand twin
 	violation int            // 1-based number of the explained violation, or 0
 	stall     *serving.Stall // the stalled external request that is explained, or nil
@@ -56,8 +56,8 @@ func (e *explanation) event() uint64 {
 	return e.app.explainer.defaultEvent()
 }
 
-// followCause makes the cause of the current subject the new subject. It rewinds a clone, leaving the session
-// unchanged.
+// followCause moves the explanation from its current subject to the cause of that subject. To show the earlier state it
+// rewinds a clone of the session; the session itself is unchanged.
 func (e *explanation) followCause() error {
 	if e.why.Cause == 0 {
 		return nil
@@ -85,7 +85,8 @@ func (e *explanation) Pauses() bool { return true }
 // Draw implements dialog.Dialog. The screen draws the explanation; see decorate.
 func (e *explanation) Draw(*dialog.Screen, frame.Rect) {}
 
-// Key implements dialog.Dialog. A key that the explanation does not use closes it and then has its usual effect.
+// Key implements dialog.Dialog. Any key that the explanation does not handle closes the explanation and is then
+// processed as usual.
 func (e *explanation) Key(stack *dialog.Stack, key string) bool {
 	a := e.app
 	switch key {
@@ -115,7 +116,7 @@ func (e *explanation) Key(stack *dialog.Stack, key string) bool {
 	return true
 }
 
-// isFocused reports whether the explanation refers to the focused run.
+// isFocused reports whether the explanation is about the run that has the focus, rather than about its twin.
 func (e *explanation) isFocused() bool { return e.session() == e.app.twin.focused() }
 
 // write returns the write that the explanation is about, or nil.

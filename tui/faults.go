@@ -14,8 +14,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// faults implements the put key and the fault injection keys. They act on the selected member or, if there is none, on
-// the leader. The methods used as binding.disabled return the reason why a key is disabled, or "".
+// faults implements the put key and the fault injection keys. These keys act on the selected member or, if none is
+// selected, on the leader. The methods used as binding.disabled return the reason why a key is disabled, or "".
 type faults struct{ app *App }
 
 func (f faults) view() *state.View { return f.app.twin.focused().View() }
@@ -85,8 +85,8 @@ func (f faults) selectLeader() { f.app.display.selectMember(f.view().Leader().ID
 
 func (f faults) digitRange() string { return "1-" + strconv.Itoa(len(f.view().Members)) }
 
-// endpoint returns the selected member as the endpoint for requests, or raft.None. On the web page a member that is
-// down is never the endpoint, because users select it only to restart it.
+// endpoint returns the member to which requests are sent: the selected member, or raft.None. On the web page a selected
+// member that is down is ignored, because users select such a member only in order to restart it.
 func (f faults) endpoint() raft.ID {
 	if id := f.app.display.member(); id != raft.None && (!f.app.opt.Buttons || f.view().Members[id-1].Up) {
 		return id
@@ -99,7 +99,8 @@ func (f faults) put() {
 	f.app.exec.run(line)
 }
 
-// putLabel returns the label of the put key. The label names the endpoint only when the choice of endpoint matters.
+// putLabel returns the key bar label of the put key. The label includes the member that will receive the put only when
+// the choice of member matters.
 func (f faults) putLabel() string {
 	a := f.app
 	_, via := a.mode.nextPut(f.endpoint())
@@ -115,7 +116,8 @@ func (f faults) putLabel() string {
 	return a.look.t("notice.write-to") + memberName(via)
 }
 
-// restartTargets returns the selected member, up or down, or else all cluster members that are down.
+// restartTargets returns the members that the restart key acts on: the selected member, whether up or down, or else all
+// cluster members that are down.
 func (f faults) restartTargets() (names []string) {
 	selected := f.app.display.member()
 	for _, m := range f.view().Members {
@@ -200,10 +202,12 @@ func (f faults) healthy() bool {
 	})
 }
 
-// fsyncOn reports whether every run syncs its WAL. If not, the key bar offers a power loss instead of a crash.
+// fsyncOn reports whether fsync is enabled in the session and in its twin, if any. With fsync disabled, the key bar
+// offers a power loss instead of a crash.
 func (f faults) fsyncOn() bool { return f.app.twin.run.WithoutFsync(f.app.session) == nil }
 
-// unsyncedMembers returns the members of the run without fsync, or nil.
+// unsyncedMembers returns the members of whichever run (the session or its twin) has fsync disabled, or nil if neither
+// has.
 func (f faults) unsyncedMembers() []*state.MemberView {
 	if s := f.app.twin.run.WithoutFsync(f.app.session); s != nil {
 		return slices.Clone(s.View().Members)
@@ -211,8 +215,8 @@ func (f faults) unsyncedMembers() []*state.MemberView {
 	return nil
 }
 
-// powerTargets returns the arguments of the poweroff key. Without fsync the default is all members, because a single
-// member would recover its lost entries from its peers.
+// powerTargets returns the members that the power-off key acts on, as command arguments. If fsync is disabled and no
+// member is selected, these are all members, because a single member would recover its lost entries from its peers.
 func (f faults) powerTargets() string {
 	if f.app.display.member() != raft.None || f.fsyncOn() {
 		return memberName(f.target())

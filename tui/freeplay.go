@@ -22,7 +22,7 @@ type freePlay struct {
 	noHooks
 	app *App
 
-	// These fields are set if the user took over the cluster of a demo.
+	// These fields are set only if free play continues with the cluster of a demo.
 	names     i18n.Names // client names; if set, the put key books seats as in the demo
 	invariant string     // name of the invariant that the demo was about
 }
@@ -96,14 +96,15 @@ func (p *freePlay) featured(all []session.Violation) session.Violation {
 	return all[max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == p.invariant }))]
 }
 
-// pausesFor pauses at the first violation and at the first lost acknowledged write. Later violations do not pause the
-// simulation, so that a user who disabled a rule can watch the consequences.
+// pausesFor implements mode. Free play pauses at the first invariant violation and at the first loss of an acknowledged
+// write. Later violations do not pause the simulation, so that a user who disabled a rule can watch the consequences.
 func (p *freePlay) pausesFor(earlier, added []session.Violation) bool {
 	lost := func(v session.Violation) bool { return v.Kind == invariant.AckedWriteLost }
 	return len(earlier) == 0 || slices.ContainsFunc(added, lost) && !slices.ContainsFunc(earlier, lost)
 }
 
-// drawFooter shows the violated invariant, which stays visible when the banner reports later events.
+// drawFooter names the violated invariant in a footer, so that the violation stays visible after the banner has moved
+// on to later events.
 func (p *freePlay) drawFooter(r frame.Rect) frame.Rect {
 	a := p.app
 	all := a.session.Violations()

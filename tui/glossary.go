@@ -20,7 +20,8 @@ func (g glossaryLookup) open() {
 		parts = l.texts()
 	}
 	p := a.twin.focusedPanel()
-	// A headline in large type cannot be read back from the frame's cells.
+	// Ask the screen for the banner's text, because a headline drawn in large block letters cannot be read back from
+	// the frame's cells.
 	banner := p.BannerText(&p.in)
 	parts = append(parts, banner.Headline, banner.Text)
 	_, below := a.frame.Bounds().SplitTop(1) // skip the tabs, which are the same on every screen

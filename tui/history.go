@@ -41,7 +41,7 @@ func (h history) undo() {
 		return
 	}
 	batch := a.exec.batch
-	// The recorded batch is stale if another branch has replaced its events.
+	// The saved batch of commands is out of date if a branch switch has replaced the events that recorded them.
 	replaced := slices.ContainsFunc(batch, func(c issued) bool {
 		e := a.session.Event(c.id)
 		return e == nil || e.Command() != c.command
@@ -111,18 +111,18 @@ func (h history) share() {
 	a.effects.clipboard = text
 }
 
-// export opens the prompt with an export command that lacks only the directory.
+// export opens the prompt, prefilled with an export command to which the user only has to add a directory.
 func (h history) export() {
 	h.app.prompt.Start("")
 	h.app.prompt.Set(faults(h).expand("export {member}") + " ")
 }
 
-// Clip describes a recent part of a session and how it was displayed, for recording.
+// Clip describes what to record as an animation: a recent part of a session, and the display settings to use.
 type Clip struct {
-	Saved []byte // the session, as written by Session.Save
-	From  uint64 // ID of the event at which the recording starts
-	W, H  int    // size in cells
-	Theme theme.Theme
+	SessionData []byte // the session, as written by Session.Save
+	From        uint64 // ID of the event at which the recording starts
+	W, H        int    // size in cells
+	Theme       theme.Theme
 
 	// These fields have the same meaning as in Options.
 	Lang      i18n.Lang
@@ -143,20 +143,21 @@ func (h history) record() {
 		return
 	}
 	a.effects.clip = &Clip{
-		Saved: saved.Bytes(), From: clipStart(a.session), W: a.w, H: a.h, Theme: a.look.theme, Lang: a.look.lang,
+		SessionData: saved.Bytes(), From: clipStart(a.session), W: a.w, H: a.h, Theme: a.look.theme, Lang: a.look.lang,
 		View: a.display.main.Current(), Member: uint64(a.display.member()), Projector: a.display.projector,
 	}
 	a.notices.info(a.look.t("notice.recording"))
 }
 
-// recorded shows the result of a recording.
+// recorded tells the user that a background recording has finished or failed.
 func (h history) recorded(file string, err error) {
 	h.app.notices.info(h.app.look.t("notice.recorded", "file", file))
-	h.app.Report(err)
+	h.app.ShowError(err)
 }
 
-// clipStart returns the ID of the event one tick before the user's last command, or the oldest event. Commands from the
-// last tick are ignored, because their effects are not visible yet.
+// clipStart returns the ID of the event at which a recording starts: one tick before the user's last command, or the
+// oldest event if there is no command. Commands issued less than a tick ago are ignored, because their effects are not
+// visible yet.
 func clipStart(s *session.Session) uint64 {
 	tick := s.Config().Timing.Tick
 	for id := s.Pos(); id > s.Oldest()+1; id-- {

@@ -21,8 +21,8 @@ type homeMode struct {
 // homeWriteInterval is the virtual time between two writes.
 const homeWriteInterval = 180 * clock.Millisecond
 
-// Menu closes the current session and shows the home screen.
-func (a *App) Menu() error {
+// ShowHome closes the current session and shows the home screen.
+func (a *App) ShowHome() error {
 	s, err := session.New(config.Config{Seed: a.opt.Config.Seed, Nodes: 5}, a.opt.Sessions)
 	if err != nil {
 		return err
@@ -65,7 +65,8 @@ func (h *homeMode) runTo(t clock.Time) (bool, error) {
 	return reached, err
 }
 
-// decorate puts the menu, which is the bottom dialog, into the side column.
+// decorate draws the main menu in the screen's side column. On the home screen, the menu is always the bottom dialog of
+// the stack.
 func (h *homeMode) decorate(in *screen.Input) {
 	a := h.app
 	in.SingleView, in.NoHints = true, true

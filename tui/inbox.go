@@ -97,8 +97,8 @@ func (b *inbox) keys() (keys []string) {
 	return keys
 }
 
-// dropTypeAhead discards queued keys up to and including the one that interrupted a command, as a shell does. It keeps
-// ctrl+c, which also quits the program.
+// dropTypeAhead discards the queued keys up to and including the key that interrupted a command, as a shell does. A
+// queued ctrl+c is kept, because that key must also quit the program.
 func (b *inbox) dropTypeAhead() {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -50,7 +50,8 @@ func normalizeKey(key string) string {
 	return key
 }
 
-// dialogKey passes a key to d. The glossary, language and quit keys work in every dialog that does not use them.
+// dialogKey passes a key to the dialog d. The glossary, language and quit keys keep their global meaning unless the
+// dialog handles them itself.
 func (a *App) dialogKey(d dialog.Dialog, key string) {
 	switch handled := d.Key(&a.dialogs, key); {
 	case handled:
@@ -63,7 +64,8 @@ func (a *App) dialogKey(d dialog.Dialog, key string) {
 	}
 }
 
-// skipPlaybackFor ends the playback of a lesson or presentation and reports whether the key was consumed.
+// skipPlaybackFor handles a key press during the playback of a lesson or presentation by ending the playback. It
+// reports whether the key was consumed.
 func (a *App) skipPlaybackFor(key string) bool {
 	if !a.clock.scripted() || key == "L" || key == "q" || key == "tab" || key == "shift+tab" {
 		return false
@@ -141,7 +143,8 @@ func (a *App) escape() {
 	case a.inPast():
 		a.exec.run(fmt.Sprintf("goto @%d", a.session.End()))
 		a.clock.running = a.server.listeners.Connected() // resume for connected external clients
-		// Ignore a second esc right after one that closed something; it is probably accidental.
+		// Ignore an esc that directly follows an esc that closed a dialog or overlay; the second press is probably
+		// accidental.
 	case a.escClosed && a.twin.active():
 		a.escClosed = false
 		a.notices.info(a.look.t("notice.esc-ends-twin"))
@@ -163,7 +166,8 @@ func (a *App) inPast() bool {
 // HasKey reports whether key is bound in the current mode.
 func (a *App) HasKey(key string) bool { return a.keys.find(key) != nil }
 
-// Modal reports whether the prompt is open, and whether a dialog with keys of its own covers the screen.
-func (a *App) Modal() (prompting, covered bool) {
+// ModalState reports whether the prompt is open (prompting), and whether a dialog that handles its own keys covers the
+// screen (covered).
+func (a *App) ModalState() (prompting, covered bool) {
 	return a.prompt.Open, a.dialogs.Top() != nil && a.explainer.current() == nil
 }

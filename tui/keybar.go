@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// keyBar presents the bindings to the user, in the last row and in the help.
+// keyBar shows the key bindings to the user, both in the last row of the window and in the help dialog.
 type keyBar struct{ app *App }
 
 // viewHints is the placeholder for the current view's hints in a list of binding names.
@@ -51,8 +51,9 @@ func (k keyBar) draw(r frame.Rect) {
 	}
 }
 
-// fit drops entries until the rest fit in width cells. In the cluster view, the view's hints are dropped before the
-// fault keys. In other views, the first two hints are essential and are dropped after the fault keys.
+// fit drops key bar entries until the rest fit in width cells. In the cluster view, the view's own key hints are
+// dropped before the fault injection keys. In other views, the first two hints are essential, so those two are dropped
+// after the fault injection keys.
 func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint {
 	var hints []string
 	for _, o := range slices.Backward(offers) {

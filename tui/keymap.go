@@ -29,12 +29,12 @@ type binding struct {
 	keys  []string // key names, as in Bubble Tea
 	group keyGroup
 
-	// The first non-zero field of the following three is the action.
+	// A binding's action is given by one of the next three fields; the first that is set is used.
 	doKey   func(key string)
 	do      func()
 	command string // a command line with the placeholders of faults.expand; also shown in the help
 
-	lockable bool // whether the binding is disabled while the mode is locked
+	lockable bool // whether the binding is disabled while mode.locked returns a reason
 	animated bool // whether the action is animated; if not, any playback is ended first
 
 	active   func() bool   // reports whether the binding exists now; nil means always
@@ -69,8 +69,8 @@ type keyMap struct{ bindings []binding }
 
 func (m *keyMap) bind(lists ...[]binding) { m.bindings = slices.Concat(lists...) }
 
-// find returns the binding for a key, or nil. A disabled lesson binding is returned only if no later binding has the
-// same key, so that the caller can show why it is disabled.
+// find returns the binding for a key, or nil. A disabled lesson binding gives way to a later binding for the same key.
+// If there is no such binding, find returns the disabled one, so that the caller can show why the key is disabled.
 func (m *keyMap) find(key string) *binding {
 	var fallback *binding
 	for i := range m.bindings {

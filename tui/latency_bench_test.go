@@ -75,7 +75,7 @@ func (m *meter) write(p *App) {
 		}
 	}
 	if waiting < 100 {
-		p.Report(func() error { _, err := p.session.Exec("put x " + strings.Repeat("y", 256)); return err }())
+		p.ShowError(func() error { _, err := p.session.Exec("put x " + strings.Repeat("y", 256)); return err }())
 	}
 	m.Do(m.write)
 }

@@ -24,10 +24,10 @@ type lessonMode struct {
 	player *lessons.Player
 	next   *lessons.Lesson // the lesson that follows, or nil
 
-	goalMet  bool       // whether the step's goal was met after the previous move
+	goalMet  bool       // whether the step's goal was met when it was last checked
 	counted  bool       // whether the running command counts as a move of the learner
 	runEnd   clock.Time // virtual time at which to pause after the learner's move, or 0
-	answered string     // key that has just answered a question, so that a second press is ignored
+	answered string     // key that just answered a question; an immediate repeat is ignored
 }
 
 // startLesson closes the current session and opens a lesson at the given step. An empty step resumes from the saved
@@ -98,13 +98,15 @@ func (l *lessonMode) showEffects() {
 	}
 }
 
-// reading reports whether the lesson waits for an answer or a choice, or for the learner to finish reading.
+// reading reports whether the lesson is waiting for the learner to answer a question, make a choice or finish reading
+// the text.
 func (l *lessonMode) reading() bool {
 	v := l.player.View()
 	return v.Waiting || v.Met || v.Finished || len(v.Choices) > 0
 }
 
-// runAfterMove runs the simulation for one request timeout, so that the learner sees the effect of a move.
+// runAfterMove runs the simulation for the length of one request timeout, so that the learner sees the effect of the
+// command just entered.
 func (l *lessonMode) runAfterMove() {
 	if v := l.player.View(); !v.Met && !v.Waiting && !v.Failure.Failed() && !v.Pause {
 		s := l.app.session
@@ -142,7 +144,8 @@ func (l *lessonMode) afterCommand() {
 	}
 }
 
-// afterMove checks the step's goal. It pauses the simulation when the goal is met or runEnd has passed.
+// afterMove checks the goal of the current lesson step. It pauses the simulation once the goal is met or virtual time
+// has passed runEnd.
 func (l *lessonMode) afterMove() {
 	a := l.app
 	a.notices.report(l.player.Check())
@@ -192,8 +195,8 @@ func (l *lessonMode) nextPut(selected raft.ID) (string, raft.ID) {
 	return lessons.NextPut(l.player, v, via), via
 }
 
-// featured returns the violation that the step demonstrates. It ignores a violation from the step's playback once the
-// learner's choice has met the goal.
+// featured returns the invariant violation that the current lesson step demonstrates. Once the learner has met the
+// step's goal by making a choice, a violation from the step's introductory playback is no longer reported.
 func (l *lessonMode) featured(all []session.Violation) session.Violation {
 	if len(all) == 0 {
 		return session.Violation{}
@@ -211,7 +214,7 @@ func (l *lessonMode) pausesFor(_, added []session.Violation) bool {
 	return l.featured(added).Name != ""
 }
 
-// takeOver leaves a demo for free play with a copy of its cluster.
+// takeOver ends a demo and starts free play with a copy of the demo's cluster.
 func (l *lessonMode) takeOver() {
 	a := l.app
 	s, err := a.session.Clone()

@@ -251,7 +251,7 @@ func TestDemoWithReducedMotion(t *testing.T) {
 		if m.clock.tick(now); now.Sub(begin) > maxDemo {
 			t.Fatal("the stills take longer than a playback")
 		}
-		segment, _ := m.Segment()
+		segment, _ := m.DemoSegment()
 		if segment == 0 || !m.clock.player.Holding() {
 			continue
 		}
@@ -324,7 +324,7 @@ func (r robot) follow(step *lessons.Step, lines []lessons.Line) {
 
 // column returns the space of the lesson's text.
 func (s *user) column() (r frame.Rect) {
-	s.m.SetDriver(&Driver{Side: func(_ *frame.Frame, side frame.Rect) { r = side }})
+	s.m.SetDriver(&Driver{DrawSidebar: func(_ *frame.Frame, side frame.Rect) { r = side }})
 	s.text()
 	s.m.SetDriver(nil)
 	return r

@@ -11,7 +11,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// coveredLayers maps the names in a lesson's curtain block to the layers of the cluster view that they hide.
+// coveredLayers maps each name that a lesson may list in a "curtain" block to the layers that the name hides in the
+// cluster view.
 var coveredLayers = map[string]view.Layers{
 	"logs": view.Log, "disk": view.WAL, "keys": view.MVCC | view.Watch, "revisions": view.MVCC | view.Watch,
 }
@@ -30,7 +31,7 @@ func (l *lessonMode) decorate(in *screen.Input) {
 	}
 	player := &a.clock.player
 	switch n, segment := player.Segment(); {
-	// While a segment's last frame is held, the headline states the segment's outcome.
+	// While the playback pauses on the last frame of a demo segment, the headline states the segment's outcome.
 	case n > 0:
 		in.Cue = &screen.Cue{Narration: i18n.Narration{Text: segment.Text.In(in.Lang)}}
 		in.Since, in.Finished, in.Paused = segment.From, player.Holding(), player.Holding()

@@ -27,8 +27,8 @@ func (l *lessonMode) bindings() []binding {
 	)
 }
 
-// interceptKey gives the lesson's enabled keys precedence over the view's. While the learner is reading, it also
-// prevents the option letters a to d from triggering their global bindings.
+// interceptKey gives the lesson's enabled keys precedence over the view's keys. While the lesson waits for the learner,
+// interceptKey also consumes the answer keys a to d, so that they do not trigger their global bindings.
 func (l *lessonMode) interceptKey(key string) bool {
 	a := l.app
 	repeated := key == l.answered && len(l.player.View().Choices) == 0
@@ -66,8 +66,8 @@ func (l *lessonMode) keyBar() []string {
 	return append(names, freePlayBar...)
 }
 
-// blocksTime returns the reason why the "next" key is disabled while the learner is reading, or "". Advancing time
-// could invalidate a choice, because a pending request would time out.
+// blocksTime returns the reason why the "next" key may not advance time while the lesson waits for the learner, or "".
+// If time advanced, a pending request could time out and make an offered choice invalid.
 func (l *lessonMode) blocksTime() string {
 	switch v := l.player.View(); {
 	case !l.reading() || v.Waiting:
@@ -165,7 +165,7 @@ func (k lessonActions) replay() {
 	k.enterStep()
 }
 
-// lastLetter returns the letter of the last option or choice.
+// lastLetter returns the letter that labels the last answer option or offered action, such as "c" if there are three.
 func (k lessonActions) lastLetter() string {
 	v := k.player.View()
 	options := v.Choices
@@ -181,11 +181,12 @@ func (k lessonActions) hasHint() bool {
 	return k.stepDone() == "" && !k.predictionFirst() && k.player.View().MoreHints > 0
 }
 
-// predictionFirst reports whether hints are withheld until the question is answered. In gRPC lessons, the hints refer
-// to the command that follows the question.
+// predictionFirst reports whether the learner must answer the step's question before seeing hints. This is the case in
+// gRPC lessons, whose hints are about the command to run after the question.
 func (k lessonActions) predictionFirst() bool { return k.usesGRPC() && k.player.View().Waiting }
 
-// needsReplay reports whether the step must be restarted to succeed. Undo cannot revert requests from etcdctl.
+// needsReplay reports whether the learner must restart the lesson step in order to complete it: the step has failed, or
+// the learner has already sent etcdctl requests, which undo cannot revert.
 func (k lessonActions) needsReplay() bool {
 	v := k.player.View()
 	return v.Failure.Failed() || v.ShellLine != "" && v.Used > 0
@@ -217,7 +218,8 @@ func (k lessonActions) noTypedQuestion() string {
 	return ""
 }
 
-// messageSelected disables the hint key while a message is selected, so that h holds the message instead.
+// messageSelected disables the lesson's hint key, h, while a message is selected, so that h has its global meaning:
+// hold the message in the network.
 func (k lessonActions) messageSelected() string {
 	if k.app.display.message() != nil {
 		return k.app.look.t("lesson-page.message-chosen")

@@ -16,7 +16,7 @@ type menu struct {
 	progress *lessons.Progress
 }
 
-// open shows the main menu. On the home screen it cannot be closed.
+// open shows the main menu. On the home screen the user cannot close the menu.
 func (m *menu) open() {
 	a, home := m.app, m.app.atHome()
 	list := &dialog.List{Title: "etcdscope", Live: home, StayOpen: home, Choices: m.choices(), Reopen: m.open}
@@ -55,7 +55,7 @@ func (m *menu) choices() (all []dialog.Choice) {
 	return all
 }
 
-// starter returns an action that replaces the session by calling start.
+// starter returns a menu action that calls start to replace the current session.
 func (m *menu) starter(start func(a *App) error) func() {
 	return func() { m.app.confirmLeave(func() { m.app.notices.report(start(m.app)) }) }
 }
@@ -67,7 +67,7 @@ func (m *menu) lessonStarter(l *lessons.Lesson) func() {
 	})
 }
 
-// teaser returns the first unanswered question of a lesson, or else its title.
+// teaser returns the menu text that advertises a lesson: the lesson's first unanswered question, or else its title.
 func (m *menu) teaser(l *lessons.Lesson) string {
 	answers := m.progress.Lessons[l.ID].Answers
 	for i := range l.Steps {

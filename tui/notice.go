@@ -8,7 +8,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// notice is the result of the last action. It is shown above the key bar until the next key.
+// notice is a short message about the result of the user's last action. It is shown above the key bar until the next
+// key press.
 type notice struct {
 	text   string
 	lines  []string // multi-line output, shown in a box

@@ -9,7 +9,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// job is the state of the running task. If it takes long, the last row of the frame shows its progress.
+// job is the progress of the task that the EventLoop is running. Once the task has run for progressDelay, the progress
+// is shown in the last row of the frame.
 type job struct {
 	start       time.Time // zero if no task is running
 	done, total uint64    // progress of loading a session
@@ -28,7 +29,8 @@ func (l *EventLoop) Progress(done, total uint64) error {
 	return nil
 }
 
-// showProgress shows the previous frame with the progress in its last row. Newly queued keys are listed at once.
+// showProgress shows the previous frame again, with the running task's progress in the last row. The row is updated
+// immediately when the user queues another key.
 func (l *EventLoop) showProgress() {
 	now, j, a := time.Now(), &l.job, l.app
 	if j.start.IsZero() || now.Sub(j.start) < progressDelay || l.shown == nil {

@@ -117,8 +117,8 @@ func addVia(line string, c *command.Call, selected raft.ID) string {
 	return line + " --via " + i18n.Member(selected)
 }
 
-// run executes a typed line and dismisses confirmation dialogs. If the line moves the session, it also closes the other
-// dialogs and switches from the home screen to free play.
+// run executes a command line that the user typed, and dismisses confirmation dialogs. If the command changes the
+// session's position, run also closes all other dialogs and switches from the home screen to free play.
 func (p *prompt) run(line string) {
 	a := p.app
 	s, pos, mode, open := a.session, a.session.Pos(), a.mode, slices.DeleteFunc(a.dialogs, dialog.IsConfirm)

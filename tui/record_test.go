@@ -24,7 +24,7 @@ func TestClip(t *testing.T) {
 	}
 	s.want("etcdscope-1.gif shows what you just saw")
 
-	seen, err := session.Load("souvenir", bytes.NewReader(got.Saved), session.Options{Dir: t.TempDir()})
+	seen, err := session.Load("souvenir", bytes.NewReader(got.SessionData), session.Options{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}

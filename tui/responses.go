@@ -30,8 +30,8 @@ func (r *responses) await(ops api.OpRange, fromKey bool) {
 	r.pending = append(r.pending, pendingRequest{ops, fromKey})
 }
 
-// show turns the newest response into a notice for a screen of the given width. Requests that are no longer in the
-// history are dropped.
+// show shows the newest response to a tracked request as a notice, formatted for a screen of the given width. It stops
+// tracking requests that are no longer in the history.
 func (r *responses) show(v *state.View, n *notices, width int) {
 	for _, out := range r.etcdctl.Print(v) {
 		n.info("$ " + out.Command)

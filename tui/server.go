@@ -49,8 +49,8 @@ func (c *serverController) open(port int) (err error) {
 	return err
 }
 
-// openForLesson starts listening if the platform allows it; otherwise the learner uses the prompt. A lesson from an
-// untrusted file requires the user's consent.
+// openForLesson starts the gRPC listeners for a lesson. If the platform cannot listen on ports, the learner enters
+// requests at the prompt instead. For a lesson from an untrusted file, openForLesson first asks the user for consent.
 func (c *serverController) openForLesson(l *lessonMode) {
 	a := c.app
 	if a.opt.ServerConfig == nil || a.opt.Loop == nil {
@@ -109,8 +109,9 @@ func (c *serverController) serveCommand(call *command.Call) {
 	a.showText(a.look.t("serve.title"), c.listeners.Welcome(a.look.lang))
 }
 
-// confirm asks for confirmation if call would invalidate responses already sent to external clients, and reports
-// whether it asked. It calls do if the user agrees. Several calls issued by one key share one dialog and one restore.
+// confirm asks the user for confirmation if call would invalidate responses already sent to external clients, and
+// reports whether it asked. It calls do if the user agrees. If one key press issues several such calls, a single dialog
+// confirms them all.
 func (c *serverController) confirm(call *command.Call, do func()) bool {
 	a := c.app
 	if c.confirmed || !c.listeners.WouldDisconnect(call) {
@@ -151,8 +152,8 @@ func (c *serverController) serve(now time.Time) {
 	}
 }
 
-// serveLesson serves external requests during a lesson. A request counts as the learner's move, so a rewound session
-// first seeks to the end of its history.
+// serveLesson serves requests from external clients during a lesson. Such a request counts as an action of the learner,
+// so if the session was rewound, serveLesson first seeks to the end of the history.
 func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
 	a := c.app
 	if c.listeners.HasLessonRequest() {
@@ -168,8 +169,9 @@ func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
 	a.notices.report(err)
 }
 
-// serveWithin advances the clock by most of wall, serves queued requests and returns the remaining wall time. The
-// remainder allows a response within the same tick, since operating system timers are too coarse to wait for it.
+// serveWithin advances the clock by all but 2 ms of the elapsed wall time, submits the queued external requests, and
+// returns the unused wall time. The caller advances the clock by that remainder, so a fast request completes within the
+// same tick instead of waiting for a coarse operating system timer.
 func (c *serverController) serveWithin(wall time.Duration, now time.Time) time.Duration {
 	const reserve = 2 * time.Millisecond
 	if c.active() && wall > reserve {

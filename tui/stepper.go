@@ -11,7 +11,7 @@ import (
 	"etcdscope/raft"
 )
 
-// stepper implements the keys that move to the next or previous key event.
+// stepper implements the keys that step through the history to the next or previous important event.
 type stepper struct{ app *App }
 
 func (s stepper) next() {
@@ -61,8 +61,8 @@ func (s stepper) animate(move func()) {
 // maxRepeats is the maximum number of events with the same headline that one key press skips.
 const maxRepeats = 5
 
-// skipRepeats repeats a command until the headline changes. In a lesson the command runs once, because moves are
-// counted.
+// skipRepeats repeats a step command until the banner's headline changes. In a lesson the command runs only once,
+// because lessons count the learner's commands.
 func (s stepper) skipRepeats(line string) {
 	a := s.app
 	before := s.headline()
@@ -88,8 +88,9 @@ func (s stepper) headline() headline {
 	return headline{now.Kind, now.Member, now.Value}
 }
 
-// finishBackgroundWork advances to the end of pending applies or, if there are none, of the next backend commits. It is
-// the fallback when no key event is ahead: such work can continue after the client has received its response.
+// finishBackgroundWork runs the simulation until the members have applied their pending entries or, if none are
+// pending, until the next backend commits end. The "next" key falls back on this when no important event is ahead,
+// because applies and backend commits can continue after the client has received its response.
 func (s stepper) finishBackgroundWork() {
 	a := s.app
 	applied, flushed, err := backgroundWork(a.session)
@@ -138,7 +139,8 @@ func backgroundWork(s *session.Session) (applied, flushed clock.Time, err error)
 	return applied, flushed, errors.Join(err, ahead.Close())
 }
 
-// cycleDetail switches to the next event level for the step keys.
+// cycleDetail switches to the next event level. The level determines how important an event must be for the step keys
+// to stop at it.
 func (s stepper) cycleDetail() {
 	a := s.app
 	next := a.session.Detail() + 1

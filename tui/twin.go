@@ -20,8 +20,9 @@ import (
 // twinWidth is the minimum window width, in cells, for showing both runs side by side.
 const twinWidth = 120
 
-// twinController shows a twin run, which differs from the session in one respect, to the right of the session. One of
-// the two runs is focused; a narrow window shows only that run. Without a twin, the session is the focused run.
+// twinController shows a twin run to the right of the session. A twin is a second run that differs from the session in
+// one respect, such as a disabled rule. One of the two runs has the focus, and a narrow window shows only that run.
+// Without a twin, the session has the focus.
 type twinController struct {
 	noHooks
 	app *App
@@ -101,7 +102,8 @@ func (t *twinController) end() {
 	t.app.notices.report(err)
 }
 
-// afterMove advances the twin to the session's time. If only one run loses a write, afterMove pauses and focuses it.
+// afterMove advances the twin to the session's time. If exactly one of the two runs has lost a write, afterMove pauses
+// the simulation and moves the focus to that run.
 func (t *twinController) afterMove() {
 	a := t.app
 	if !t.active() {
@@ -123,7 +125,7 @@ func (t *twinController) afterMove() {
 	}
 }
 
-// focused returns the run that selections and view keys refer to.
+// focused returns the run that has the focus, which is the run that the selection and the view's keys apply to.
 func (t *twinController) focused() *session.Session {
 	if t.rightFocused {
 		return t.run.Right()
@@ -177,7 +179,8 @@ func (t *twinController) seekCommand(id uint64) string {
 	return "goto start"
 }
 
-// limitRate lowers a rate of virtual time so that the right run is also slow enough to follow.
+// limitRate returns the rate at which virtual time should advance: the lower of rate and the rate at which a viewer can
+// follow the events of the right-hand run.
 func (t *twinController) limitRate(rate float64, wall time.Duration) float64 {
 	if !t.active() {
 		return rate

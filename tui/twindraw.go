@@ -9,7 +9,8 @@ import (
 	"etcdscope/tui/screen"
 )
 
-// draw draws the comparison of the two runs, their names, and then both runs or only the focused one.
+// draw draws a twin run from top to bottom: a text that compares the two runs, the name of each run, and the screens of
+// both runs or, in a narrow window, of the focused run only.
 func (t *twinController) draw(r frame.Rect) {
 	a := t.app
 	panels := [2]*panel{&a.display.main, &t.right}
@@ -64,7 +65,8 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 	return r
 }
 
-// drawName draws the name of one side, which states how that run differs, followed by an optional headline.
+// drawName draws the title above one of the two runs. The title states how that run differs from the other and may be
+// followed by a headline.
 func (t *twinController) drawName(r frame.Rect, side int, focused bool, headline string) {
 	a, d := t.app, t.run.Difference()
 	names := i18n.RunLabels(a.look.lang, d.Change, d.CommandSummary(), a.session.View().Config,

@@ -38,7 +38,7 @@ func (w *webController) decorate(in *screen.Input) {
 	in.Simple = in.Simple || w.app.opt.SimpleWording && w.app.lesson() == nil && !w.app.driver.active()
 }
 
-// booking reports whether the user continues the seat-booking example of a demo.
+// booking reports whether free play continues a demo in which named clients book seats.
 func (w *webController) booking() bool {
 	return w.app.lesson() == nil && w.app.mode.clientNames() != nil
 }
@@ -60,7 +60,7 @@ func (w *webController) trackedRequest() *api.Op {
 		return nil
 	}
 	for _, op := range slices.Backward(w.app.session.View().Ops) {
-		// Check the kind too, because the event ID may have been reused after a rewind.
+		// Also check the operation's type, because after a rewind a different request may have the same event ID.
 		if op.CallEvent == w.request && (op.IsGet() || op.Kind() == opcode.ClientPut) {
 			return op
 		}
@@ -68,7 +68,8 @@ func (w *webController) trackedRequest() *api.Op {
 	return nil
 }
 
-// outcome returns a sentence about the tracked request, or "" while a notice, dialog or playback is shown.
+// outcome returns a sentence that states the result of the last request issued by a button. It returns "" while a
+// notice, dialog or playback is shown.
 func (w *webController) outcome() string {
 	a, op := w.app, w.trackedRequest()
 	if op == nil || a.notices.visible() || a.dialogs.Top() != nil || a.Playing() {

@@ -35,7 +35,8 @@ func (a *App) ScreenText() (p screentext.Page) {
 	return p
 }
 
-// Choose activates the i-th choice of ScreenText. It does nothing if that choice no longer has the given text.
+// Choose activates the i-th choice of ScreenText. text is the label that the user saw; if the choice now has a
+// different label, Choose does nothing.
 func (a *App) Choose(i int, text string) {
 	all := a.ScreenText().Choices
 	if i < 0 || i >= len(all) || all[i].Text != text || all[i].File {
@@ -62,7 +63,7 @@ func (w *webController) page() (p screentext.Page) {
 		p.Choices = a.driver.Choices()
 	case a.clock.scripted():
 		p.Choices = []screentext.Choice{{Key: "enter", Text: a.look.t("screen.skip-playback")}}
-		if n, _ := a.Segment(); n > 0 {
+		if n, _ := a.DemoSegment(); n > 0 {
 			p.Title = a.lesson().player.Lesson().Title.In(a.look.lang)
 		}
 	default:

@@ -16,7 +16,8 @@ import (
 	"etcdscope/tui/present"
 )
 
-// demoToTalk converts a demo into a presentation: a slide for the question, one for each segment, and one for the answer.
+// demoToTalk converts a demo into a presentation: a slide for the question, one for each segment, and one for the
+// answer.
 func demoToTalk(l *lessons.Lesson) (*talk.Talk, error) {
 	lines := []string{"mark question"}
 	for i, shot := range l.Steps[0].Segments {
@@ -84,7 +85,7 @@ func (a *app) presentations() (all []tui.Presentation) {
 			s.flags(&cobra.Command{}) // use the default flag values
 			leave := func() {
 				m.SetDriver(nil)
-				m.Report(m.Menu())
+				m.ShowError(m.ShowHome())
 			}
 			_, err := present.Start(m, present.Plan{Talks: []*talk.Talk{t}, Open: s.open, Leave: leave})
 			return err

@@ -260,7 +260,7 @@ func (a *app) clipRecorder(o session.Options) func(tui.Clip) (string, error) {
 				err = &errdefs.CommandError{Reason: errdefs.RecordingFailed, Detail: session.NewCrash(nil, cause).Error()}
 			}
 		}()
-		s, err := session.Load("", bytes.NewReader(of.Saved), o)
+		s, err := session.Load("", bytes.NewReader(of.SessionData), o)
 		if err != nil {
 			return "", err
 		}

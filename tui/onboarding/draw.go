@@ -49,7 +49,7 @@ func (t *tour) decorate(in *screen.Input) {
 	if t.current <= lastPredictionStep {
 		in.Prediction = t.prediction
 	}
-	in.Novice, in.HideTimers, in.Choosing = in.Hidden == view.AllLayers, step.predicts, step.predicts
+	in.Beginner, in.HideTimers, in.PickMember = in.Hidden == view.AllLayers, step.predicts, step.predicts
 	in.Now, in.Paused, in.Selection, in.HideBars = t.app.Session().Now(), t.atEnd(), view.Selection{}, !t.atEnd()
 }
 
@@ -85,7 +85,7 @@ func (t *tour) choices() (all []screentext.Choice) {
 // drawKeyBar draws the keys that the current step accepts and the hint for leaving the onboarding. It draws nothing if
 // a dialog is open or the frontend shows buttons.
 func (t *tour) drawKeyBar(f *frame.Frame, r frame.Rect) (rest frame.Rect) {
-	if _, covered := t.app.Modal(); covered || t.app.HasButtons() {
+	if _, covered := t.app.ModalState(); covered || t.app.HasButtons() {
 		return r
 	}
 	th, l := t.app.Appearance()

@@ -89,7 +89,7 @@ func (t *tour) exit() {
 func (t *tour) finish(err error) {
 	if err != nil {
 		t.exit()
-		t.app.Report(err)
+		t.app.ShowError(err)
 	}
 	s := t.step()
 	t.driver.Busy = t.rewinding || t.blink > 0 || s.key == "" || t.elapsed < bandTime || !s.done(t.app.Session().View())
@@ -97,7 +97,7 @@ func (t *tour) finish(err error) {
 
 // advance moves the tour forward by the given wall time. It does nothing while a dialog is open.
 func (t *tour) advance(wall time.Duration) {
-	if _, covered := t.app.Modal(); covered {
+	if _, covered := t.app.ModalState(); covered {
 		return
 	}
 	t.elapsed += wall
@@ -182,7 +182,7 @@ func (t *tour) offersMenu() bool { return !t.rewinding && (t.atEnd() || t.curren
 func (t *tour) key(key string) bool {
 	var err error
 	step := t.step()
-	_, covered := t.app.Modal()
+	_, covered := t.app.ModalState()
 	switch {
 	case covered, key == "L", key == "q", t.atEnd() && (key == "tab" || key == "shift+tab"):
 		return false
@@ -191,7 +191,7 @@ func (t *tour) key(key string) bool {
 	case t.rewinding:
 	case t.offersMenu() && key == "enter":
 		t.app.SetDriver(nil)
-		err = t.app.Menu()
+		err = t.app.ShowHome()
 	case t.atEnd() && strings.EqualFold(key, step.key):
 		t.rewinding = true
 	case step.key == "":

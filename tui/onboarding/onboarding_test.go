@@ -80,7 +80,7 @@ func TestQuitIsConfirmed(t *testing.T) {
 	m := begin(t, tui.Options{Lang: i18n.English})
 	m.Key("x")
 	m.Key("q")
-	if _, asks := m.Modal(); !asks {
+	if _, asks := m.ModalState(); !asks {
 		t.Fatalf("nothing is asked:\n%s", m.Frame().Trimmed())
 	}
 	if m.Key("y"); !m.Done() {

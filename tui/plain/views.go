@@ -52,15 +52,15 @@ func (t *repl) describe(name, member string) {
 	if in.Selection.Member != raft.None {
 		in.Selection.Kind = view.Member
 	}
-	in.Read(new(explain.Reader))
+	in.UpdateSituation(new(explain.Reader))
 	t.printLines(describeView(name, in))
 }
 
 // describeView describes the view with the given name or alias. An alias may name a part of its view.
 func describeView(name string, in *view.Input) []string {
 	v := views.Named(cue.ViewOf(name))
-	if parts, ok := v.(view.PartDescriber); ok {
-		if lines, ok := parts.DescribePart(name, in); ok {
+	if parts, ok := v.(view.SectionDescriber); ok {
+		if lines, ok := parts.DescribeSection(name, in); ok {
 			return lines
 		}
 	}

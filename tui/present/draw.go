@@ -12,7 +12,7 @@ import (
 func (p *Presenter) show() {
 	l, s := &p.driver, p.scene()
 	_, lang := p.m.Appearance()
-	l.Caption, l.Side, l.Choices = "", nil, p.choices
+	l.Caption, l.DrawSidebar, l.Choices = "", nil, p.choices
 	switch {
 	case p.freePlay:
 		l.Choices = nil
@@ -20,7 +20,7 @@ func (p *Presenter) show() {
 	case p.asked:
 		l.Caption = s.Question.Text.In(lang)
 		if len(p.votes) > 0 {
-			l.Side = p.drawAnswers
+			l.DrawSidebar = p.drawAnswers
 		}
 	default:
 		l.Caption = p.slides[p.at].caption().In(lang)

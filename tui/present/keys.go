@@ -77,7 +77,7 @@ func (p *Presenter) planKey(key string, leaves bool) {
 
 // freePlayKey handles a key during free play. The prompt and dialogs keep their own keys.
 func (p *Presenter) freePlayKey(key string, leaves bool) bool {
-	typed, covered := p.m.Modal()
+	typed, covered := p.m.ModalState()
 	what := clicker(key)
 	switch {
 	case key == "pgdown", key == "pgup":

@@ -31,7 +31,7 @@ func (p *Presenter) step() {
 		}
 		line := p.lines[0]
 		p.lines = p.lines[1:]
-		if !p.do(line, p.m.Play) {
+		if !p.do(line, p.m.ExecuteAndPlay) {
 			p.stop()
 			break
 		}
@@ -44,7 +44,7 @@ func (p *Presenter) finish() {
 	p.m.SkipPlayback()
 	p.pause, p.driver.Busy = 0, false
 	for _, line := range p.lines {
-		if !p.do(line, p.m.Do) {
+		if !p.do(line, p.m.Execute) {
 			p.stop()
 			return
 		}
@@ -55,7 +55,7 @@ func (p *Presenter) finish() {
 // stop halts at a line that failed. The last row shows the error, and the cluster stays available for inspection.
 func (p *Presenter) stop() {
 	p.playing, p.lines, p.over = false, nil, true
-	p.m.Report(p.err)
+	p.m.ShowError(p.err)
 	p.show()
 }
 

@@ -132,7 +132,7 @@ func (p *Presenter) open() {
 	}
 	for i := range end {
 		for line := range now.talk.Scenes[i].Play() {
-			if !p.do(line, p.m.Do) && i == now.scene {
+			if !p.do(line, p.m.Execute) && i == now.scene {
 				break // the presentation stopped at this line
 			}
 		}
@@ -144,7 +144,7 @@ func (p *Presenter) open() {
 // showSceneView switches to the view that the current scene starts with.
 func (p *Presenter) showSceneView() {
 	if s := p.scene(); s.Show != "" && !p.over {
-		p.note(p.m.Do("show " + s.Show))
+		p.note(p.m.Execute("show " + s.Show))
 	}
 }
 

@@ -104,7 +104,7 @@ func (h *harness) screen() string {
 	}
 	page, rows := h.m.ScreenText(), strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 	squeeze := func(s string) string { return strings.Join(strings.Fields(strings.ReplaceAll(s, "`", "")), "") }
-	if _, covered := h.m.Modal(); !covered && !strings.Contains(squeeze(text), squeeze(page.Text)) {
+	if _, covered := h.m.ModalState(); !covered && !strings.Contains(squeeze(text), squeeze(page.Text)) {
 		h.Errorf("%q is not on the screen:\n%s", page.Text, text)
 	}
 	lines := []string{page.Title, page.Headline, page.Text}

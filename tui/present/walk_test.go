@@ -54,7 +54,7 @@ func TestPlanIsKept(t *testing.T) {
 		}
 		for range rapid.IntRange(0, 6).Draw(t, "what if") {
 			h.m.Key(rapid.SampledFrom(free).Draw(t, "key"))
-			if open, _ := h.m.Modal(); open {
+			if open, _ := h.m.ModalState(); open {
 				for _, r := range rapid.SampledFrom(typed).Draw(t, "line") {
 					h.m.Key(string(r))
 				}

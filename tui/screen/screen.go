@@ -73,7 +73,7 @@ func (s *Screen) Inspect(open bool) { s.inspecting = open }
 
 // Update computes and returns the current situation without drawing a frame.
 func (s *Screen) Update(in *Input) explain.Situation {
-	in.Read(&s.reader)
+	in.UpdateSituation(&s.reader)
 	s.banner.update(in, &s.reader)
 	if in.Cue != nil && in.Cue.Situation != nil {
 		in.Situation = *in.Cue.Situation
@@ -97,8 +97,8 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 	f.PushClip(r)
 	defer f.PopClip()
 	padded := r.H >= paddedHeight
-	in.Projector = in.Projector || in.Novice && !in.ExternalText && r.W >= narrowWidth && r.H >= noviceHeight
-	if in.Novice && !in.ExternalText && r.H >= roomyHeight && r.W >= 110 {
+	in.Projector = in.Projector || in.Beginner && !in.ExternalText && r.W >= narrowWidth && r.H >= noviceHeight
+	if in.Beginner && !in.ExternalText && r.H >= roomyHeight && r.W >= 110 {
 		var bottom frame.Rect
 		r, bottom = r.SplitBottom(promptRows)
 		drawPrompt(f, bottom, in)

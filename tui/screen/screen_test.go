@@ -24,7 +24,7 @@ func (p *probe) Name() string { return p.name }
 
 func (p *probe) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	p.rect = r
-	in.Selectable(f, frame.Rect{X: r.X, Y: r.Y, W: 1, H: 1}, view.Selection{Kind: view.Member, Member: 2})
+	in.AddTarget(f, frame.Rect{X: r.X, Y: r.Y, W: 1, H: 1}, view.Selection{Kind: view.Member, Member: 2})
 }
 
 func newScreen() (*Screen, []*probe) {
@@ -53,7 +53,7 @@ func squeezed(s string) string {
 
 func TestBannerIsNeverCut(t *testing.T) {
 	s, probes := newScreen()
-	viewtest.Random(t, effort.Pick(2, 9, 60), func(t *testing.T, v *view.Input, w, h int) {
+	viewtest.RunRandom(t, effort.Pick(2, 9, 60), func(t *testing.T, v *view.Input, w, h int) {
 		in := &Input{Input: *v}
 		in.Projector = v.Pos%3 == 0
 		f := draw(t, s, in, w, h+4)

@@ -46,9 +46,9 @@ func (s *Screen) drawTabs(f *frame.Frame, r frame.Rect, in *Input) {
 
 func statusItems(in *Input, short bool) []item {
 	c, status := in.Colors(), &in.Status
-	items := []item{{view.Clip(status.Title, 32), c.Text, 2}}
+	items := []item{{view.ShortenValue(status.Title, 32), c.Text, 2}}
 	if status.Breakpoint != "" {
-		text := in.T("view.status.breakpoint", "predicate", view.Clip(status.Breakpoint, 30))
+		text := in.T("view.status.breakpoint", "predicate", view.ShortenValue(status.Breakpoint, 30))
 		items = append(items, item{text, c.Candidate.Text, 3})
 	}
 	if config := in.View.Config; config != nil {

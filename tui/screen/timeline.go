@@ -59,7 +59,7 @@ func drawBranch(f *frame.Frame, r frame.Rect, in *Input) int {
 	if len(in.Branches) < 2 || i < 0 {
 		return 0
 	}
-	text := in.T("view.timeline.branch", "name", view.Clip(in.Branches[i].Name, 10),
+	text := in.T("view.timeline.branch", "name", view.ShortenValue(in.Branches[i].Name, 10),
 		"i", i18n.Number(i+1), "n", i18n.Number(len(in.Branches)))
 	return f.Text(r.X, r.Y, in.Colors().Follower.Text, text) - r.X + 1
 }
@@ -127,11 +127,11 @@ func describeMark(m *session.Mark, in *Input) (symbol rune, label string, style 
 	case m.Kind == "heal":
 		return '✓', in.T("view.mark.heal"), c.Committed.Text
 	case m.Kind == "violation":
-		return '✗', view.Clip(m.Name, 20), c.Fault.Solid
+		return '✗', view.ShortenValue(m.Name, 20), c.Fault.Solid
 	case m.Kind == "break":
 		return '▮', in.T("view.mark.breakpoint"), c.Candidate.Text
 	}
-	return '◆', view.Clip(m.Name, 16), c.Dim
+	return '◆', view.ShortenValue(m.Name, 16), c.Dim
 }
 
 func (t *timeline) column(at clock.Time) int {

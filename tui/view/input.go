@@ -43,9 +43,9 @@ type Input struct {
 	ReducedMotion bool       // whether in-flight messages are drawn at the midpoint instead of moving
 	Projector     bool       // whether to draw fewer, larger elements for a projector
 
-	Novice     bool    // whether to avoid Raft terminology and draw as large as possible, for the onboarding
+	Beginner   bool    // whether to avoid Raft terminology and draw as large as possible, for the onboarding
 	HideTimers bool    // whether to hide the election timers, which would reveal a quiz answer
-	Choosing   bool    // whether the learner is asked to pick a member by its digit
+	PickMember bool    // whether the learner is asked to pick a member by its digit
 	Prediction raft.ID // the member that the learner picked, or raft.None
 	LargeLogs  bool    // whether a lesson asks for the enlarged Raft logs
 
@@ -73,8 +73,8 @@ func (in *Input) Member() *state.MemberView {
 	return in.View.Member(1)
 }
 
-// Read fills in Situation, Tally and Connectivity from the Instant.
-func (in *Input) Read(r *explain.Reader) {
+// UpdateSituation fills in Situation, Tally and Connectivity from the Instant.
+func (in *Input) UpdateSituation(r *explain.Reader) {
 	in.Situation = r.Read(&in.Instant)
 	in.Tally = r.Tally(&in.Instant, &in.Situation)
 	in.Connectivity = r.Connectivity()

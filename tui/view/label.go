@@ -13,9 +13,9 @@ import (
 
 const ellipsis = "…"
 
-// Shorten escapes a key and truncates it to at most width cells. It removes the beginning, because keys tend to share a
-// prefix: "/services/web/1" becomes "…/web/1". The running time does not depend on the key's length.
-func Shorten(key string, width int) string {
+// ShortenKey escapes a key and truncates it to at most width cells. It removes the beginning, because keys tend to
+// share a prefix: "/services/web/1" becomes "…/web/1". The running time does not depend on the key's length.
+func ShortenKey(key string, width int) string {
 	if width <= 0 {
 		return ""
 	}
@@ -33,9 +33,9 @@ func Shorten(key string, width int) string {
 	return ellipsis + frame.Safe(key[start:])
 }
 
-// Clip escapes a value and truncates it at the end to at most width cells. The running time does not depend on the
-// value's length.
-func Clip[S ~string | ~[]byte](value S, width int) string {
+// ShortenValue escapes a value and truncates it at the end to at most width cells. The running time does not depend on
+// the value's length.
+func ShortenValue[S ~string | ~[]byte](value S, width int) string {
 	if width <= 0 {
 		return ""
 	}
@@ -44,7 +44,7 @@ func Clip[S ~string | ~[]byte](value S, width int) string {
 
 // KeyValue returns "key=value" in at most width cells. If both parts are too long, each gets half of the width.
 func KeyValue(key, value []byte, width int) string {
-	k, v := Shorten(string(key), width), Clip(value, width)
+	k, v := ShortenKey(string(key), width), ShortenValue(value, width)
 	room := width - len("=")
 	if frame.Width(k)+frame.Width(v) <= room {
 		return k + "=" + v
@@ -52,8 +52,8 @@ func KeyValue(key, value []byte, width int) string {
 	if room < 2 {
 		return k
 	}
-	k = Shorten(string(key), max(room/2, room-frame.Width(v)))
-	return k + "=" + Clip(value, room-frame.Width(k))
+	k = ShortenKey(string(key), max(room/2, room-frame.Width(v)))
+	return k + "=" + ShortenValue(value, room-frame.Width(k))
 }
 
 // EntryLabel describes a log entry in at most width cells, for example "seat=ana", "del seat" or "no-op". Labels use
@@ -66,13 +66,13 @@ func EntryLabel(e *raft.Entry, width int) string {
 		if !info.IgnoreValue {
 			return KeyValue(info.Key, info.Value, width)
 		}
-		text += Shorten(string(info.Key), width-len(text))
+		text += ShortenKey(string(info.Key), width-len(text))
 	case logentry.Delete:
 		suffix := ""
 		if len(info.End) > 0 {
 			suffix = ".."
 		}
-		text += Shorten(string(info.Key), width-len(text)-len(suffix)) + suffix
+		text += ShortenKey(string(info.Key), width-len(text)-len(suffix)) + suffix
 	case logentry.ConfChange:
 		text = confLabel(&info.Conf)
 	case logentry.Compact:
@@ -80,13 +80,14 @@ func EntryLabel(e *raft.Entry, width int) string {
 	case logentry.AlarmActivate, logentry.AlarmDeactivate:
 		text += info.Alarm.String()
 	case logentry.Authenticate:
-		text += Clip(info.Key, width)
+		text += ShortenValue(info.Key, width)
 	case logentry.Auth:
-		text = strings.TrimSpace(info.Auth.String() + " " + Clip(info.Key, width) + " " + Clip(info.Value, width))
+		text = strings.TrimSpace(info.Auth.String() + " " + ShortenValue(info.Key, width) + " " +
+			ShortenValue(info.Value, width))
 	case logentry.Invalid:
 		text = strconv.Itoa(len(e.Data)) + " bytes"
 	}
-	return Clip(text, width)
+	return ShortenValue(text, width)
 }
 
 var entryNames = [...]string{

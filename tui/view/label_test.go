@@ -34,7 +34,9 @@ func TestLabelsFitAndAreSafe(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		key, value := rapid.String().Draw(t, "key"), rapid.SliceOf(rapid.Byte()).Draw(t, "value")
 		width := rapid.IntRange(0, 30).Draw(t, "width")
-		for _, got := range []string{view.Shorten(key, width), view.Clip(value, width), view.KeyValue([]byte(key), value, width)} {
+		for _, got := range []string{
+			view.ShortenKey(key, width), view.ShortenValue(value, width), view.KeyValue([]byte(key), value, width),
+		} {
 			if frame.Width(got) > width || frame.Safe(got) != got {
 				t.Fatalf("%q is unsafe or wider than %d", got, width)
 			}
@@ -59,9 +61,9 @@ func TestEntryLabel(t *testing.T) {
 // The property tests of the views prove little unless the random runs reach these states.
 func TestRandomRunsAreVaried(t *testing.T) {
 	seen := map[string]bool{}
-	viewtest.Random(t, 3, func(_ *testing.T, in *view.Input, _, _ int) {
+	viewtest.RunRandom(t, 3, func(_ *testing.T, in *view.Input, _, _ int) {
 		for _, m := range in.View.Members {
-			role, _ := in.Role(m)
+			role, _ := in.RoleLabel(m)
 			seen[role] = true
 			if e, ok := m.Raft.Entry(m.Raft.Last); ok && strings.Contains(view.EntryLabel(&e, 80), "k/") {
 				seen["long key"] = true

@@ -21,13 +21,13 @@ func RequestLabel(r *api.Request, width int) string {
 	case put != nil && !put.IgnoreValue:
 		name += " " + KeyValue(put.Key, put.Value, room)
 	case len(r.Key()) > 0:
-		name += " " + Shorten(string(r.Key()), room) + suffix
+		name += " " + ShortenKey(string(r.Key()), room) + suffix
 	}
-	return Clip(name, width)
+	return ShortenValue(name, width)
 }
 
-// Duration formats a span of simulated time with two or three digits, such as "0.5 ms", "48 ms" or "1.4 s".
-func Duration(t clock.Time) string {
+// FormatDuration formats a span of simulated time with two or three digits, such as "0.5 ms", "48 ms" or "1.4 s".
+func FormatDuration(t clock.Time) string {
 	switch ms := float64(t) / float64(clock.Millisecond); {
 	case ms < 9.95:
 		return strconv.FormatFloat(ms, 'f', 1, 64) + " ms"
@@ -38,13 +38,13 @@ func Duration(t clock.Time) string {
 	}
 }
 
-// Timestamp formats a point in simulated time in the timeline's unit, without the fraction: "1226ms".
-func Timestamp(t clock.Time) string {
+// FormatTimestamp formats a point in simulated time in the timeline's unit, without the fraction: "1226ms".
+func FormatTimestamp(t clock.Time) string {
 	return strconv.FormatInt(int64(t/clock.Millisecond), 10) + "ms"
 }
 
-// EmptyState draws wrapped placeholder text in the center of r. The text should explain how to make content appear.
-func (in *Input) EmptyState(f *frame.Frame, r frame.Rect, text string) {
+// DrawEmptyState draws wrapped placeholder text in the center of r. The text should explain how to make content appear.
+func (in *Input) DrawEmptyState(f *frame.Frame, r frame.Rect, text string) {
 	const maxWidth = 72
 	lines := frame.Wrap(text, min(r.W-2, maxWidth))
 	width := 0
@@ -58,8 +58,8 @@ func (in *Input) EmptyState(f *frame.Frame, r frame.Rect, text string) {
 	}
 }
 
-// Legend drops trailing items from a legend until it fits in width cells. Items are separated by three spaces.
-func Legend(items string, width int) string {
+// FitLegend drops trailing items from a legend until it fits in width cells. Items are separated by three spaces.
+func FitLegend(items string, width int) string {
 	const gap = "   "
 	for frame.Width(items) > width && strings.Contains(items, gap) {
 		items = items[:strings.LastIndex(items, gap)]

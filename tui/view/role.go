@@ -8,8 +8,8 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Role returns the label and hue for a member's Raft role, or for its status if it is down or paused.
-func (in *Input) Role(m *state.MemberView) (string, theme.Hue) {
+// RoleLabel returns the label and hue for a member's Raft role, or for its status if it is down or paused.
+func (in *Input) RoleLabel(m *state.MemberView) (string, theme.Hue) {
 	c := in.Colors()
 	switch {
 	case !m.Up && m.DownReason == state.DownNotStarted:

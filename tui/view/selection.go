@@ -40,7 +40,8 @@ type Selection struct {
 	Event    uint64 // event ID
 }
 
-// targetRegion is the ID of the frame regions whose number is an index into Input.Targets.
+// targetRegion is the ID shared by all clickable regions that views add to a frame. The number of such a region is an
+// index into Input.Targets.
 const targetRegion = "target"
 
 // Target is a selectable object and the area in which it was drawn.
@@ -49,8 +50,8 @@ type Target struct {
 	Rect frame.Rect
 }
 
-// Selectable records that s is drawn in r, so that a click can select it, and reports whether s is selected.
-func (in *Input) Selectable(f *frame.Frame, r frame.Rect, s Selection) bool {
+// AddTarget records that s is drawn in r, so that a click can select it, and reports whether s is selected.
+func (in *Input) AddTarget(f *frame.Frame, r frame.Rect, s Selection) bool {
 	f.RegionN(targetRegion, len(in.Targets), r)
 	in.Targets = append(in.Targets, Target{s, r})
 	return in.Selection == s

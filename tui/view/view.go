@@ -31,10 +31,11 @@ type View interface {
 	Describe(in *Input) []string
 }
 
-// PartDescriber is implemented by a view that can describe its parts separately, for plain mode.
-type PartDescriber interface {
-	// DescribePart is like Describe for one part, such as "leases". It reports false if there is no such part.
-	DescribePart(part string, in *Input) (lines []string, ok bool)
+// SectionDescriber is implemented by a view that can describe each of its sections separately, for plain mode.
+type SectionDescriber interface {
+	// DescribeSection is like Describe, but describes only the named section, such as "leases". It reports false if the
+	// view has no such section.
+	DescribeSection(section string, in *Input) (lines []string, ok bool)
 }
 
 // Prefetcher is implemented by a view that indexes the whole history. The screen calls Prefetch for every frame, even

@@ -132,7 +132,7 @@ func (d *Director) updateCaption() {
 
 // segment makes the narration of the current demo segment the caption, and reports whether a segment is playing.
 func (d *Director) segment() bool {
-	n, t := d.m.Segment()
+	n, t := d.m.DemoSegment()
 	if n > 0 && t != d.lastCaption && d.err == nil {
 		d.lastCaption = t
 		d.err = d.to.Mark(d.now(), record.Caption{Segment: n, Text: t})
@@ -142,7 +142,7 @@ func (d *Director) segment() bool {
 
 // sentence returns the banner's sentence in all languages.
 func (d *Director) sentence() i18n.String {
-	return locale.Build(d.m.Sentence)
+	return locale.Build(d.m.BannerText)
 }
 
 // minCaptionTime is how long a caption taken from the banner stays. It can be short, because the frame shows the same

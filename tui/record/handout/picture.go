@@ -35,7 +35,7 @@ func (w *writer) addState(p *lessons.Player) {
 		End:     s.End(), Oldest: s.Oldest(), Theme: &th, Lang: w.Lang, Names: w.lesson.Clients,
 		ReducedMotion: true, LargeLogs: name == cue.Logs,
 	}
-	in.Read(new(explain.Reader))
+	in.UpdateSituation(new(explain.Reader))
 	f := frame.New(pictureW, pictureH)
 	views.Named(cue.ViewOf(name)).Draw(f, f.Bounds(), in)
 	var rows [][]string

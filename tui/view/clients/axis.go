@@ -8,8 +8,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// axis maps times to columns. The scale is not linear, because linearizability depends only on order: each given time
-// gets its own column if the width allows, and long idle intervals are compressed.
+// axis maps virtual times to screen columns. The scale is not linear, because linearizability depends only on the order
+// of events: each time on the axis gets its own column if the width allows, and long idle intervals are compressed.
 type axis struct {
 	times   []clock.Time // ascending and distinct
 	columns []int
@@ -53,7 +53,7 @@ func (a *axis) draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	f.HLine(r.X, r.Y, r.W, c.Line, '─')
 	free := r.X
 	for i, t := range a.times {
-		x, text := a.columns[i], view.Timestamp(t)
+		x, text := a.columns[i], view.FormatTimestamp(t)
 		if i > 0 && t-a.times[i-1] > a.longest && x > free {
 			f.Rune(max(free, (a.columns[i-1]+x)/2), r.Y, c.Dim, '≈')
 		}

@@ -7,11 +7,13 @@ import (
 	"etcdscope/tui/view"
 )
 
-// effects caches the event in which each write was committed. A nil value means that the event was discarded.
+// effects caches the event in which each write was committed. A nil value means that the event is no longer in the
+// history.
 type effects map[*api.Op]*event.Event
 
-// of returns the event in which a request took effect, or nil if it has not. For a write this is the leader's commit of
-// its entry, which may follow a client timeout. For a read it is the member's key lookup.
+// of returns the event in which a request took effect, or nil if the request has not taken effect. A write takes effect
+// when the leader commits its entry, possibly after the client has timed out. A read takes effect when the member looks
+// up the key.
 func (cache effects) of(in *view.Input, o *api.Op) *event.Event {
 	if in.Event == nil || o.State == api.OpFailed {
 		return nil
@@ -38,7 +40,7 @@ func (cache effects) of(in *view.Input, o *api.Op) *event.Event {
 	return e
 }
 
-// commits reports whether a leader's commit index passed index in e.
+// commits reports whether, in the event e, a leader committed the log entry at the given index.
 func commits(e *event.Event, index raft.Index) bool {
 	for i := range e.Trace {
 		if t := &e.Trace[i]; t.Kind == raft.TraceCommit && t.Total > 0 && raft.Index(t.Aux) < index && index <= t.Index {

@@ -62,7 +62,7 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 	return view.Action{}
 }
 
-// nextPanel returns the index of the first item in the panel that follows the panel of item at.
+// nextPanel returns the index of the first selectable item in the next panel. at is the index of the current item.
 func (v *View) nextPanel(at int) int {
 	leases := len(v.chart.Bars)
 	locks := leases + len(v.leases.list)

@@ -39,7 +39,7 @@ func (v *View) layout(r frame.Rect, in *view.Input) (boxes [numPanels]frame.Rect
 	case v.zoomed:
 		boxes[v.selectedPanel(in)] = r
 	case r.W >= 96 && r.H >= 26 && !in.Projector:
-		// The bottom row grows to fit leases and locks only into rows that the requests do not need.
+		// The row of lease and lock panels may grow, but only into space that the requests panel does not need.
 		leases, locks := max(2*len(v.leases.list), 2)+border, max(len(v.contenders)+1, 2)+border
 		free := r.H - max(2*len(v.chart.Bars)+8, r.H/3)
 		var bottom frame.Rect
@@ -55,8 +55,8 @@ func (v *View) layout(r frame.Rect, in *view.Input) (boxes [numPanels]frame.Rect
 	return boxes
 }
 
-// stack divides the height h among the non-empty panels, starting with the selected one. The requests panel gets the
-// remaining rows.
+// stack lays out the panels vertically. It divides h rows among the non-empty panels, serving the selected panel first.
+// The requests panel gets the remaining rows.
 func (v *View) stack(h int, in *view.Input) (heights [numPanels]int) {
 	const chartChrome = 5 // rows for the faults, the axis and the explanation
 	var wanted [numPanels]int

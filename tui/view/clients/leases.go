@@ -48,9 +48,10 @@ func remaining(m *state.MemberView, l *lease.Lease, now clock.Time) clock.Time {
 
 func (v *View) drawLeases(f *frame.Frame, box frame.Rect, in *view.Input) {
 	m, list := in.Member(), v.leases.list
-	r := in.Box(f, box, in.T("view.clients.leases", "member", api.MemberName(m.ID)), in.Colors().Neutral).Inset(1, 0)
+	r := in.DrawBox(f, box, in.T("view.clients.leases", "member", api.MemberName(m.ID)),
+		in.Colors().Neutral).Inset(1, 0)
 	if len(list) == 0 {
-		in.EmptyState(f, r, noLeases(in))
+		in.DrawEmptyState(f, r, noLeases(in))
 		return
 	}
 	pitch := 1
@@ -101,13 +102,13 @@ func drawLease(f *frame.Frame, r frame.Rect, in *view.Input, l *lease.Lease) {
 	name, rest := r.SplitLeft(len("..abcd "))
 	bar, rest := rest.SplitLeft(r.W / 4)
 	times, keys := rest.SplitLeft(max(len(" 10.0/10 s "), frame.Width(countdown(in, l))+2))
-	f.TextIn(name, frame.Left, c.Text, view.Shorten(apitext.LeaseID(l.ID), name.W-2))
+	f.TextIn(name, frame.Left, c.Text, view.ShortenKey(apitext.LeaseID(l.ID), name.W-2))
 	f.HLine(bar.X, r.Y, bar.W, c.Line, '─')
 	f.Bar(bar.X, r.Y, bar.W, hue.Text, int64(left), int64(ttl), "━")
 	f.TextIn(times.Inset(1, 0), frame.Right, hue.Text, countdown(in, l))
 	f.TextIn(keys, frame.Left, c.MVCC.Text, keyList(l.Keys, keys.W))
 	f.TextIn(frame.Rect{X: bar.X, Y: r.Y + 1, W: r.Right() - bar.X, H: r.H - 1}, frame.Left, c.Dim, renewals(in, l))
-	if in.Selectable(f, r, leaseSelection(in, l)) {
+	if in.AddTarget(f, r, leaseSelection(in, l)) {
 		f.Rune(name.Right()-2, r.Y, c.Strong, '◂')
 		f.Tint(name.Row(0), c.Motion.Soft)
 	}
@@ -132,10 +133,10 @@ func keyList(keys []string, width int) string {
 			more = " +" + i18n.Number(n)
 		}
 		room := width - frame.Width(text) - len(more)
-		if i > 0 && frame.Width(view.Shorten(key, width)) > room {
+		if i > 0 && frame.Width(view.ShortenKey(key, width)) > room {
 			return text + "+" + i18n.Number(len(keys)-i)
 		}
-		text += view.Shorten(key, room) + " "
+		text += view.ShortenKey(key, room) + " "
 	}
 	return text[:max(0, len(text)-1)]
 }
@@ -149,7 +150,8 @@ func renewals(in *view.Input, l *lease.Lease) string {
 		}
 		client := in.ClientName(o.Client())
 		if o.Lease != nil && o.Lease.RenewedAt > 0 {
-			text = in.T("view.clients.leases.renewed", "client", client, "time", view.Duration(in.Now-o.Lease.RenewedAt),
+			text = in.T("view.clients.leases.renewed", "client", client,
+				"time", view.FormatDuration(in.Now-o.Lease.RenewedAt),
 				"n", i18n.Number(max(1, o.Batches)))
 		} else if o.State == api.OpPending {
 			text = in.T("view.clients.leases.renewing", "client", client)

@@ -31,7 +31,7 @@ func contenders(v *state.View) []contender {
 			list = append(list, contender{Op: o})
 		}
 	}
-	// A zero token wraps around, which sorts contenders without a key last.
+	// A contender without a key has token 0, which wraps around to the largest value and therefore sorts last.
 	slices.SortStableFunc(list, func(a, b contender) int {
 		return cmp.Or(cmp.Compare(a.LockName(), b.LockName()),
 			cmp.Compare(uint64(a.Contender.Token-1), uint64(b.Contender.Token-1)))
@@ -88,7 +88,7 @@ func (c *contender) status(in *view.Input) (rune, string, *theme.Hue) {
 		text = in.T("view.role.paused") + " · " + text
 	}
 	if detail := cmp.Or(c.Err, c.Contender.Value); detail != "" {
-		text += " · " + view.Clip(detail, 60)
+		text += " · " + view.ShortenValue(detail, 60)
 	}
 	return symbol, text, hue
 }
@@ -99,22 +99,22 @@ func (v *View) selectedContender(in *view.Input) int {
 
 func (v *View) drawLocks(f *frame.Frame, box frame.Rect, in *view.Input) {
 	c, list := in.Colors(), v.contenders
-	r := in.Box(f, box, in.T("view.clients.locks"), c.Neutral).Inset(1, 0)
+	r := in.DrawBox(f, box, in.T("view.clients.locks"), c.Neutral).Inset(1, 0)
 	if len(list) == 0 {
-		in.EmptyState(f, r, in.T("view.clients.locks.empty"))
+		in.DrawEmptyState(f, r, in.T("view.clients.locks.empty"))
 		return
 	}
 	selected := v.selectedContender(in)
 	first, n := window(len(list), max(0, selected), r.H)
 	nameWidth := 0
 	for i := range n {
-		nameWidth = max(nameWidth, frame.Width(view.Shorten(list[first+i].LockName(), r.W/4)))
+		nameWidth = max(nameWidth, frame.Width(view.ShortenKey(list[first+i].LockName(), r.W/4)))
 	}
 	names, queues := r.SplitLeft(nameWidth + 1)
 	for i := range n {
 		x := &list[first+i]
 		if i == 0 || x.LockName() != list[first+i-1].LockName() {
-			f.TextIn(names.Row(i), frame.Left, c.Text.With(frame.Bold), view.Shorten(x.LockName(), nameWidth))
+			f.TextIn(names.Row(i), frame.Left, c.Text.With(frame.Bold), view.ShortenKey(x.LockName(), nameWidth))
 		}
 		x.draw(f, queues.Row(i), in)
 	}
@@ -140,7 +140,7 @@ func (c *contender) draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	}
 	f.TextIn(token.Inset(1, 0), frame.Left, st, c.token())
 	f.TextIn(rest, frame.Left, hue.Text, text)
-	if in.Selectable(f, r, requestSelection(c.Op)) {
+	if in.AddTarget(f, r, requestSelection(c.Op)) {
 		f.Rune(token.X, r.Y, colors.Strong, '◂')
 		f.Tint(rest, frame.Style{BG: colors.Motion.Soft.BG})
 	}

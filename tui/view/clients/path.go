@@ -31,8 +31,8 @@ const (
 	pathRefresh = 256    // interval, in events, at which a finished request's path is recomputed while running
 )
 
-// follow updates the path for o. It also reads events after the current position, so that the user can step forward as
-// well as backward along the path.
+// follow recomputes the critical path of the request o. It also reads the events after the session's current position,
+// so that the user can step forward as well as backward along the path.
 func (p *path) follow(in *view.Input, o *api.Op) {
 	last := min(in.End, o.CallEvent+pathEvents)
 	if o.State != api.OpPending && !in.Paused {
@@ -136,15 +136,15 @@ func (p *path) summary(in *view.Input) string {
 func (v *View) drawPath(f *frame.Frame, box frame.Rect, in *view.Input) {
 	c, title := in.Colors(), in.T("view.clients.path")
 	if len(v.chart.Bars) == 0 {
-		in.EmptyState(f, in.Box(f, box, title, c.Neutral), in.T("view.clients.path.empty"))
+		in.DrawEmptyState(f, in.DrawBox(f, box, title, c.Neutral), in.T("view.clients.path.empty"))
 		return
 	}
 	o := v.chart.Bars[v.focus(in)].Op
 	v.path.follow(in, o)
-	r := in.Box(f, box, title+" · "+requestLabel(in, o, box.W-frame.Width(title)-10), c.Neutral).Inset(1, 0)
+	r := in.DrawBox(f, box, title+" · "+requestLabel(in, o, box.W-frame.Width(title)-10), c.Neutral).Inset(1, 0)
 	steps, summary := v.path.steps(in), v.path.summary(in)
 	if len(steps) == 0 {
-		in.EmptyState(f, r, in.T("view.clients.path.none"))
+		in.DrawEmptyState(f, r, in.T("view.clients.path.none"))
 		return
 	}
 	current := len(steps) - 1
@@ -186,14 +186,14 @@ func drawStep(f *frame.Frame, r frame.Rect, in *view.Input, s *step, longest boo
 	}
 	labels.W--
 	f.TextIn(labels, frame.Left, text, s.label)
-	f.TextIn(times, frame.Right, text, view.Duration(s.to-s.from))
+	f.TextIn(times, frame.Right, text, view.FormatDuration(s.to-s.from))
 	column := func(t clock.Time) int { return plot.X + int((t-begin)*clock.Time(plot.W-1)/max(1, end-begin)) }
 	if from, to := column(s.from), column(s.to); to > from {
 		f.HLine(from, r.Y, to-from, bar, fill)
 	} else if plot.W > 0 {
 		f.Rune(from, r.Y, bar.On(0), '▏')
 	}
-	if s.event != 0 && in.Selectable(f, r, view.Selection{Kind: view.Event, Event: s.event}) {
+	if s.event != 0 && in.AddTarget(f, r, view.Selection{Kind: view.Event, Event: s.event}) {
 		f.Tint(labels, c.Motion.Soft)
 	}
 }
@@ -223,7 +223,7 @@ func drawStages(f *frame.Frame, r frame.Rect, in *view.Input, w *trace.WritePath
 				text, st = "▸ "+text, c.Strong
 			}
 			f.TextIn(column.Row(1+int(s)), frame.Right, st, text)
-			in.Selectable(f, column.Row(1+int(s)), view.Selection{Kind: view.Event, Event: span.Event})
+			in.AddTarget(f, column.Row(1+int(s)), view.Selection{Kind: view.Event, Event: span.Event})
 		}
 	}
 }

@@ -28,10 +28,10 @@ type gantt struct {
 }
 
 func (v *View) drawRequests(f *frame.Frame, box frame.Rect, in *view.Input) {
-	r := in.Box(f, box, in.T("view.clients.requests"), in.Colors().Neutral).Inset(1, 0)
+	r := in.DrawBox(f, box, in.T("view.clients.requests"), in.Colors().Neutral).Inset(1, 0)
 	all := v.chart.Bars
 	if len(all) == 0 {
-		in.EmptyState(f, r, in.T("view.clients.requests.empty"))
+		in.DrawEmptyState(f, r, in.T("view.clients.requests.empty"))
 		return
 	}
 	focus := v.focus(in)
@@ -107,7 +107,7 @@ func (g *gantt) fitAxis(faults []trace.Fault) {
 	g.axis = newAxis(times, g.plot.X, g.plot.W-1)
 }
 
-// repairs are the changes that end a fault.
+// repairs lists the kinds of change that end a fault.
 var repairs = []fault.Kind{
 	fault.Started, fault.Resumed, fault.Healed, fault.Released, fault.DiskRepaired, fault.Cleared,
 }
@@ -130,7 +130,8 @@ func faultsSince(in *view.Input, all []trace.Fault, t clock.Time) []trace.Fault 
 	return slices.CompactFunc(faults, func(a, b trace.Fault) bool { return a.Event == b.Event })
 }
 
-// drawFaults draws a vertical line for each fault and a label in head. Newer faults get labels first.
+// drawFaults marks the time of each fault with a vertical line and labels the line in the row head. If the labels do
+// not all fit, newer faults have priority.
 func (g *gantt) drawFaults(head frame.Rect, faults []trace.Fault) {
 	c := g.in.Colors()
 	taken, unlabeled := [2]int{head.Right() + 1, head.Right() + 1}, max(0, len(faults)-maxFaults)
@@ -140,7 +141,7 @@ func (g *gantt) drawFaults(head frame.Rect, faults []trace.Fault) {
 			hue = c.Committed
 		}
 		g.f.VLine(column, head.Bottom(), g.plot.Bottom()-head.Bottom(), hue.Text, '┊')
-		label, row := "▼ "+view.Clip(x.Text, 28), head.H-1
+		label, row := "▼ "+view.ShortenValue(x.Text, 28), head.H-1
 		if row == 1 && column+frame.Width(label) >= taken[1] && taken[0] > taken[1] {
 			row = 0
 		}
@@ -150,7 +151,7 @@ func (g *gantt) drawFaults(head frame.Rect, faults []trace.Fault) {
 		}
 		r := frame.Rect{X: column, Y: head.Y + row, W: min(frame.Width(label), taken[row]-1-column), H: 1}
 		g.f.TextIn(r, frame.Left, hue.Text, label)
-		g.in.Selectable(g.f, r, view.Selection{Kind: view.Event, Event: x.Event})
+		g.in.AddTarget(g.f, r, view.Selection{Kind: view.Event, Event: x.Event})
 		if taken[row] = column; row < head.H-1 && column < taken[1] {
 			g.f.Rune(column, head.Y+1, hue.Text, '┊')
 			taken[1] = column
@@ -162,7 +163,7 @@ func (g *gantt) drawFaults(head frame.Rect, faults []trace.Fault) {
 	}
 }
 
-// drawStaleRead connects a stale read to the end of the request whose result the read should have reflected.
+// drawStaleRead draws a line from a stale read to the end of the earlier request whose result the read missed.
 func (g *gantt) drawStaleRead(b *trace.Bar) {
 	row := func(o *api.Op) int { return slices.IndexFunc(g.bars, func(b trace.Bar) bool { return b.Op == o }) }
 	from, to := row(b.Newer), row(b.Op)
@@ -217,12 +218,12 @@ func (g *gantt) drawBar(i int, focused bool) {
 		f.Rune(x, y, st, '◆')
 	}
 	r := g.outcomes.Row(i * g.pitch)
-	if latency := view.Duration(end(in, o) - o.CallTime); frame.Width(text)+len(latency) < r.W && !in.Projector {
+	if latency := view.FormatDuration(end(in, o) - o.CallTime); frame.Width(text)+len(latency) < r.W && !in.Projector {
 		f.TextIn(r, frame.Right, c.Dim, latency)
 	}
 	f.TextIn(r, frame.Left, hue.Text, text)
 	row := frame.Rect{X: g.labels.X, Y: y, W: g.outcomes.Right() - g.labels.X, H: 1}
-	if in.Selectable(f, row, requestSelection(o)) {
+	if in.AddTarget(f, row, requestSelection(o)) {
 		f.Tint(frame.Rect{X: row.X, Y: y, W: g.labels.W - 1, H: 1}, c.Motion.Soft)
 	}
 }
@@ -231,7 +232,7 @@ func requestSelection(o *api.Op) view.Selection { return view.Selection{Kind: vi
 
 func requestLabel(in *view.Input, o *api.Op, width int) string {
 	name := in.ClientName(o.Client()) + " "
-	return view.Clip(name+view.RequestLabel(&o.Request, min(width-frame.Width(name), 48)), width)
+	return view.ShortenValue(name+view.RequestLabel(&o.Request, min(width-frame.Width(name), 48)), width)
 }
 
 // outcome returns the text and hue for the result that the client received.
@@ -259,7 +260,7 @@ func readValue(in *view.Input, o *api.Op) string {
 	case o.Count == 0:
 		return in.T("view.clients.no-key")
 	case len(o.KVs) == 1 && o.End() == nil && len(o.KVs[0].Value) > 0:
-		return view.Clip(o.KVs[0].Value, 24)
+		return view.ShortenValue(o.KVs[0].Value, 24)
 	}
 	return in.T("view.clients.keys", "n", i18n.Number(o.Count))
 }
@@ -278,4 +279,6 @@ func verdictText(in *view.Input, b *trace.Bar) string {
 	return errorText(o)
 }
 
-func errorText(o *api.Op) string { return view.Clip(strings.TrimPrefix(o.Err, "etcdserver: "), 120) }
+func errorText(o *api.Op) string {
+	return view.ShortenValue(strings.TrimPrefix(o.Err, "etcdserver: "), 120)
+}

@@ -90,7 +90,8 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	}
 }
 
-// window returns the range of n rows to show in h lines: the last h rows, or earlier ones if needed to show row focus.
+// window returns the range of rows to show when only h of n rows fit: the last h rows, or an earlier range if necessary
+// to include the row at index focus.
 func window(n, focus, h int) (first, count int) {
 	count = max(0, min(n, h))
 	return max(0, min(n-count, focus-count/2)), count
@@ -108,7 +109,7 @@ func footer(f *frame.Frame, box frame.Rect, in *view.Input, legend string, above
 	left, right := box.Row(box.H-1).Inset(2, 0).SplitLeft(box.W - 4 - frame.Width(count))
 	f.TextIn(right, frame.Right, in.Colors().Text, count)
 	if legend != "" {
-		f.TextIn(left, frame.Left, in.Colors().Dim, " "+view.Legend(legend, left.W-2)+" ")
+		f.TextIn(left, frame.Left, in.Colors().Dim, " "+view.FitLegend(legend, left.W-2)+" ")
 	}
 }
 
@@ -130,8 +131,8 @@ func (v *View) Describe(in *view.Input) []string {
 	return cleanLines(slices.Concat(lines, v.describeLeases(in), v.describeLocks(in)))
 }
 
-// DescribePart implements view.PartDescriber for the parts "leases" and "locks".
-func (v *View) DescribePart(part string, in *view.Input) (lines []string, ok bool) {
+// DescribeSection implements view.SectionDescriber for the sections "leases" and "locks".
+func (v *View) DescribeSection(part string, in *view.Input) (lines []string, ok bool) {
 	v.sync(in)
 	switch part {
 	case "leases":
@@ -146,7 +147,7 @@ func (v *View) DescribePart(part string, in *view.Input) (lines []string, ok boo
 	return cleanLines(lines), lines != nil
 }
 
-// describeWidth limits the keys and names in a description.
+// describeWidth is the maximum width, in cells, of a key or name in the output of Describe.
 const describeWidth = 60
 
 func (v *View) describeLeases(in *view.Input) (lines []string) {
@@ -168,7 +169,7 @@ func (v *View) describeLocks(in *view.Input) (lines []string) {
 	for i := range v.contenders {
 		c := &v.contenders[i]
 		_, status, _ := c.status(in)
-		name := view.Shorten(c.LockName(), describeWidth)
+		name := view.ShortenKey(c.LockName(), describeWidth)
 		lines = append(lines, strings.Join([]string{name, in.ClientName(c.Client()), c.token(), status}, "  "))
 	}
 	return lines

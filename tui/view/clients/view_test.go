@@ -65,7 +65,7 @@ func TestGolden(t *testing.T) {
 
 func TestPictureMatchesState(t *testing.T) {
 	v := New()
-	viewtest.Random(t, effort.Pick(3, 12, 100), func(t *testing.T, in *view.Input, w, h int) {
+	viewtest.RunRandom(t, effort.Pick(3, 12, 100), func(t *testing.T, in *view.Input, w, h int) {
 		if in.Pos%2 == 0 {
 			v.Key("Z", in)
 			viewtest.Draw(t, v, in, w, h)

@@ -14,7 +14,8 @@ var bigGlyphs = map[rune][bigRows]string{
 	'8': {"█▀█", "█▀█", "▀▀▀"}, '9': {"█▀█", "▀▀█", "▀▀▀"}, 'n': {"▄▄ ", "█ █", "▀ ▀"}, '/': {"  █", " █ ", "▀  "},
 }
 
-// usesBig reports whether large digits are drawn. They need half blocks, which ASCII lacks.
+// usesBig reports whether numbers are drawn in large digits. Large digits are made of half-block characters, so they
+// are unavailable on ASCII-only terminals.
 func usesBig(in *view.Input) bool { return in.Projector && !in.Theme.Glyph.ASCII }
 
 func bigWidth(text string) int { return 4*len(text) - 1 }

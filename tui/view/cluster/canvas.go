@@ -27,7 +27,7 @@ type segment struct{ from, to point }
 
 func (s segment) at(t float64) point { return s.from.toward(s.to, t) }
 
-// crossing returns the fraction of s at which it crosses o.
+// crossing returns the point at which the segment s crosses the segment o, as a fraction of the length of s.
 func (s segment) crossing(o segment) (t float64, ok bool) {
 	dx, dy, ox, oy := s.to.x-s.from.x, s.to.y-s.from.y, o.to.x-o.from.x, o.to.y-o.from.y
 	det := dx*oy - dy*ox
@@ -68,7 +68,8 @@ func (c *canvas) reset(area frame.Rect) {
 	clear(c.cells)
 }
 
-// stroke draws every step-th dot of s. Dots of a different style that are already in a cell are replaced.
+// stroke draws the segment s with braille dots, setting every step-th dot. If a cell already holds dots of a different
+// style, those dots are erased.
 func (c *canvas) stroke(s segment, style frame.Style, step int) {
 	bits := [4][2]uint8{{0x01, 0x08}, {0x02, 0x10}, {0x04, 0x20}, {0x40, 0x80}}
 	n := int(max(2*math.Abs(s.to.x-s.from.x), 4*math.Abs(s.to.y-s.from.y))) + 1
@@ -86,7 +87,8 @@ func (c *canvas) stroke(s segment, style frame.Style, step int) {
 	}
 }
 
-// flush copies the lines to f, with the rune that glyph returns for the dots of each cell, and erases them.
+// flush draws the accumulated lines into f and clears them from the canvas. glyph converts the dots of a cell to the
+// rune to draw.
 func (c *canvas) flush(f *frame.Frame, glyph func(dots uint8) rune, wall bool) {
 	for i := range c.cells {
 		if cell := &c.cells[i]; cell.dots != 0 {
@@ -98,7 +100,7 @@ func (c *canvas) flush(f *frame.Frame, glyph func(dots uint8) rune, wall bool) {
 
 func braille(dots uint8) rune { return 0x2800 + rune(dots) }
 
-// halfBlock returns the block that covers the dots.
+// halfBlock returns the half or full block character that covers the given braille dots.
 func halfBlock(dots uint8) rune {
 	const upper = 0x1b
 	switch {
@@ -110,8 +112,8 @@ func halfBlock(dots uint8) rune {
 	return '█'
 }
 
-// avoidingWalls calls draw with labels kept off the partition walls. If draw fails, it retries without that
-// restriction.
+// avoidingWalls calls draw while labels are forbidden to cover partition walls. If draw finds no space, avoidingWalls
+// calls it again without that restriction.
 func (c *canvas) avoidingWalls(draw func() bool) bool {
 	c.avoidWalls = true
 	ok := draw()
@@ -144,7 +146,8 @@ func (c *canvas) claim(r frame.Rect) bool {
 	return true
 }
 
-// claimOn reserves a row of w cells on s, as close as possible to the fraction t and not beyond the fraction end.
+// claimOn reserves space for a label of w cells on the segment s. t is the preferred position and end is the furthest
+// allowed position, both as fractions of the segment's length.
 func (c *canvas) claimOn(s segment, t, end float64, w int) (frame.Rect, bool) {
 	for _, dt := range [...]float64{0, -0.06, 0.06, -0.12, 0.12, -0.2, 0.2, -0.3, 0.3} {
 		if t+dt < 0.1 || t+dt > min(end, 0.9) {

@@ -12,7 +12,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// card is the text of a member's card.
+// card is the content of the box that represents one member in the network diagram.
 type card struct {
 	hue    theme.Hue
 	fill   frame.Style // style of the card's interior
@@ -23,10 +23,10 @@ type card struct {
 	badge  span   // a prompt, a fault or a membership note, for the bottom border
 }
 
-// describeRole returns a member's card without the badge.
+// describeRole returns the content of a member's card, except for the badge field.
 func (p *painter) describeRole(m *state.MemberView) card {
 	var c card
-	c.role, c.hue = p.in.Role(m)
+	c.role, c.hue = p.in.RoleLabel(m)
 	c.fill = c.hue.Text
 	switch {
 	case p.in.View.IsRemoved(m.ID) && !m.Up:
@@ -39,7 +39,7 @@ func (p *painter) describeRole(m *state.MemberView) card {
 	case m.Paused:
 		running := *m
 		running.Paused = false
-		role, _ := p.in.Role(&running)
+		role, _ := p.in.RoleLabel(&running)
 		c.symbol, c.fill = "║", bold(c.hue.Soft)
 		c.detail = span{role, c.hue.Soft}
 	case m.IsLeader() && !hasQuorum(p.in, m.ID):
@@ -78,7 +78,7 @@ func (p *painter) badge(m *state.MemberView, faults []problem) span {
 	switch {
 	case p.in.Prediction == m.ID:
 		return span{p.in.T("view.cluster.card.picked"), p.c.Motion.Solid}
-	case p.in.Choosing && m.Up:
+	case p.in.PickMember && m.Up:
 		return span{p.in.T("view.cluster.card.press", "digit", number(m.ID)), p.c.Motion.Solid}
 	}
 	if i := slices.IndexFunc(faults, func(f problem) bool { return f.member == m.ID }); i >= 0 {
@@ -101,7 +101,8 @@ func (p *painter) badge(m *state.MemberView, faults []problem) span {
 	return span{}
 }
 
-// jointHalves names the halves of a joint configuration in which a member votes, as the Raft paper does.
+// jointHalves returns the Raft paper's names for the configurations, old or new, in which a member is a voter during
+// joint consensus.
 func jointHalves(conf *raft.ConfState, id raft.ID) string {
 	switch {
 	case !slices.Contains(conf.Voters, id):
@@ -124,7 +125,7 @@ func (p *painter) drawCard(r frame.Rect, m *state.MemberView, faults []problem) 
 	c := p.describeRole(m)
 	c.badge = p.badge(m, faults)
 	p.f.Clear(r, frame.Style{})
-	p.in.Selectable(p.f, r, view.Selection{Kind: view.Member, Member: m.ID})
+	p.in.AddTarget(p.f, r, view.Selection{Kind: view.Member, Member: m.ID})
 	if p.in.Projector || r.H < 3 {
 		p.drawSolidCard(r, m, &c)
 		return
@@ -160,7 +161,7 @@ func (p *painter) drawCard(r frame.Rect, m *state.MemberView, faults []problem) 
 
 // drawTerm draws a member's term at the right end of r.
 func (p *painter) drawTerm(r frame.Rect, m *state.MemberView, style frame.Style) {
-	if (m.Raft.Term > 0 || m.Up) && !p.in.Novice {
+	if (m.Raft.Term > 0 || m.Up) && !p.in.Beginner {
 		long := " " + p.in.T("view.cluster.term", "term", number(m.Raft.Term)) + " "
 		p.f.TextIn(r, frame.Right, style, fitting(r.W, long, " "+shortTerm(m.Raft.Term)+" ", shortTerm(m.Raft.Term)))
 	}
@@ -169,7 +170,7 @@ func (p *painter) drawTerm(r frame.Rect, m *state.MemberView, style frame.Style)
 // drawTimer draws the remaining part of a member's election timeout.
 func (p *painter) drawTimer(r frame.Rect, m *state.MemberView, hue theme.Hue, labeled bool) {
 	left, runs := m.ElectionTimer()
-	if !runs || p.in.HideTimers && !p.in.Choosing {
+	if !runs || p.in.HideTimers && !p.in.PickMember {
 		return
 	}
 	if labeled {
@@ -197,7 +198,7 @@ func (p *painter) drawBar(r frame.Rect, left, total int, hue theme.Hue) {
 // drawSolidCard draws a borderless card, used in projector mode and when few rows are available.
 func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 	style := c.hue.Soft
-	if c.fill == c.hue.Solid || p.in.Projector && m.Up && !m.IsLeader() && !m.Paused && !p.in.Novice {
+	if c.fill == c.hue.Solid || p.in.Projector && m.Up && !m.IsLeader() && !m.Paused && !p.in.Beginner {
 		style = c.hue.Solid
 	}
 	p.f.Clear(r, style)
@@ -236,7 +237,7 @@ func (p *painter) drawSolidFooter(r frame.Rect, m *state.MemberView, c *card, st
 		p.pill(r, p.c.Motion.Solid, c.badge.text)
 	case c.detail.text != "":
 		p.pill(r, c.detail.style.Over(style), c.detail.text)
-	case runs && !p.in.HideTimers && !p.in.Novice && m.Raft.Timeout > 0:
+	case runs && !p.in.HideTimers && !p.in.Beginner && m.Raft.Timeout > 0:
 		p.f.HLine(r.X+1, r.Y, r.W-2, style, '╌')
 		p.f.HLine(r.X+1, r.Y, (left*(r.W-2)+m.Raft.Timeout-1)/m.Raft.Timeout, style, '━')
 	}

@@ -91,7 +91,8 @@ func (p *painter) ackChip(m *transport.Message) chip {
 	return chip{ack + which, ack, p.c.WAL.Solid, major}
 }
 
-// voteChip labels a vote or pre-vote request or response. The rank is minor once the campaign has ended.
+// voteChip returns the label of a vote or pre-vote request or response. Once the election has ended, the message gets
+// the lower display priority minor.
 func (p *painter) voteChip(m *transport.Message) chip {
 	vote, role, candidate := p.in.T("view.cluster.msg.vote"), raft.Candidate, m.To
 	if m.Type == raft.MsgPreVote || m.Type == raft.MsgPreVoteResp {

@@ -18,7 +18,7 @@ import (
 // outcomeLinger is how long a request's outcome stays visible, in multiples of the network latency.
 const outcomeLinger = 25
 
-// isOpen reports whether o is pending or is an active lock or election request.
+// isOpen reports whether the client operation o is still in progress: pending, or an active lock or election request.
 func isOpen(o *api.Op) bool {
 	return o.State == api.OpPending || o.Contender != nil && o.Contender.Active()
 }
@@ -112,7 +112,8 @@ func (w *network) drawClients(ops []*api.Op) {
 	}
 }
 
-// ringWatches returns the watches to draw next to the members. It returns nil if the table has a Watch column.
+// ringWatches returns the watches to draw next to the members in the network diagram. It returns nil if the table below
+// the diagram shows the watches instead.
 func (w *network) ringWatches() []*api.Op {
 	if w.watchColumn || !w.in.Shows(view.Watch) || w.in.Projector && w.in.Situation.Kind != explain.WatchEvent {
 		return nil
@@ -218,7 +219,7 @@ func (w *network) claimBeside(card frame.Rect, width, height int) (frame.Rect, s
 	return frame.Rect{}, "", false
 }
 
-// isNearest reports whether a label at r is at least as close to card as to any other.
+// isNearest reports whether a label at r is at least as close to the given card as to any other member's card.
 func (w *network) isNearest(card, r frame.Rect) bool {
 	gap := func(c frame.Rect) int {
 		return max(0, c.X-r.Right(), r.X-c.Right()) + 2*max(0, c.Y-r.Bottom(), r.Y-c.Bottom())

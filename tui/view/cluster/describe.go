@@ -44,7 +44,7 @@ func (p *painter) describeMember(m *state.MemberView) []string {
 	term := p.in.T("view.cluster.term", "term", number(m.Raft.Term))
 	parts := []string{c.role, term, c.detail.text, p.badge(m, nil).text}
 	if left, runs := m.ElectionTimer(); runs && !p.in.HideTimers {
-		timeout := view.Duration(p.in.View.Config.Timing.Ticks(left))
+		timeout := view.FormatDuration(p.in.View.Config.Timing.Ticks(left))
 		parts = append(parts, p.in.T("view.cluster.election.timeout")+" "+timeout)
 	}
 	parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })

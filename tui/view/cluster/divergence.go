@@ -59,11 +59,12 @@ func (s *logSummary) divergesAt(i raft.Index) {
 	}
 }
 
-// hasLog reports whether a member has a log. One that is down keeps its last state even if its disk was wiped.
+// hasLog reports whether a member has a Raft log. The Raft state alone does not tell, because a member that is down
+// retains its last state even after its disk was wiped.
 func hasLog(m *state.MemberView) bool { return m.Up || len(m.Disk.Files) > 0 }
 
-// commitOf returns the index of the last committed entry in a member's log. This exceeds the member's commit index if
-// the member has not learned of the commit or lost its commit index in a restart.
+// commitOf returns the index of the last entry in a member's log that the cluster has committed. The result exceeds the
+// member's own commit index if the member has not learned of the commit or lost its commit index in a restart.
 func commitOf(v *state.View, m *state.MemberView) raft.Index {
 	return searchIndex(m.Raft.Commit+1, m.Raft.Last, func(i raft.Index) bool {
 		e, ok := m.Raft.Entry(i)
@@ -115,7 +116,7 @@ func recentTruncations(in *view.Input, reader *explain.Reader) []explain.Dropped
 	return reader.DroppedEntries(&window)
 }
 
-// truncatedAt returns the entry that a member had at index i until recently.
+// truncatedAt returns the entry that a member recently truncated from its log at index i.
 func (s *logSummary) truncatedAt(id raft.ID, i raft.Index) (raft.Entry, bool) {
 	at := slices.IndexFunc(s.truncated, func(t explain.DroppedEntry) bool { return t.Member == id && t.Index == i })
 	if at < 0 {

@@ -7,8 +7,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// drawElection draws the votes of the candidates, or those that elected the leader, and below them each member's
-// election timer and vote.
+// drawElection draws the election panel: the votes for each candidate or for the current leader, and below the votes,
+// each member's election timer and whom it voted for.
 func (p *painter) drawElection(r frame.Rect) {
 	n, campaigns := len(p.in.View.Members), p.subject.campaigns
 	if p.in.Projector && len(campaigns) > 0 && r.H > 3 {
@@ -118,7 +118,7 @@ func (p *painter) drawVoters(r frame.Rect) {
 	p.line(votes.Row(0), span{p.in.T("view.cluster.election.voted"), p.c.Dim})
 	for i, m := range members {
 		y := 1 + i*pitch
-		role, hue := p.in.Role(m)
+		role, hue := p.in.RoleLabel(m)
 		p.line(timers.Row(y), span{name(m.ID), bold(hue.Text)})
 		cell := indent(timers.Row(y), 3)
 		if left, runs := m.ElectionTimer(); !runs || m.Paused {

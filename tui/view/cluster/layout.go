@@ -55,7 +55,7 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 	return l
 }
 
-// networkHasFooter reports whether the last row of the network lists the faults.
+// networkHasFooter reports whether the last row of the network diagram is used to list the active faults.
 func (l *layout) networkHasFooter() bool { return l.boxed || l.network.H >= 12 }
 
 // enlargedPitch returns the number of table rows per member when the logs are enlarged. The default is three (a two-row

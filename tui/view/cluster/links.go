@@ -11,7 +11,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// maxLinkLabels is the maximum number of faulty links that are labeled. With more, only the fault list names them.
+// maxLinkLabels is the maximum number of faulty links that get a label in the diagram. If more links are faulty, they
+// are named only in the list of faults.
 const maxLinkLabels = 5
 
 // linkFault describes a fault on a link, in one direction or both.
@@ -55,7 +56,7 @@ func (p *painter) linkText(l transport.Link) string {
 		parts = append(parts, p.in.T("view.cluster.link.held"))
 	}
 	if l.Delay > 0 {
-		parts = append(parts, "+"+view.Duration(l.Delay))
+		parts = append(parts, "+"+view.FormatDuration(l.Delay))
 	}
 	if l.Loss > 0 {
 		parts = append(parts, p.in.T("view.cluster.link.loss", "percent", number(l.Loss)))
@@ -91,7 +92,7 @@ func (w *network) drawLinks() {
 	w.flush(w.f, braille, false)
 }
 
-// inUse reports whether a has a message in flight to b or sends to b regularly.
+// inUse reports whether member a has a message in flight to member b, or sends messages to b regularly.
 func (w *network) inUse(a, b *state.MemberView) bool {
 	g := w.in.Connectivity
 	if w.partition.separates(a.ID, b.ID) || w.linkText(g.Link(a.ID, b.ID))+w.linkText(g.Link(b.ID, a.ID)) != "" {
@@ -105,7 +106,7 @@ func (w *network) inUse(a, b *state.MemberView) bool {
 	})
 }
 
-// addresses reports whether a is a leader or candidate that regularly sends messages to b.
+// addresses reports whether member a is a leader or candidate that regularly sends messages to member b.
 func (w *network) addresses(a, b *state.MemberView) bool {
 	return a.Up && a.Raft.Role != raft.Follower && w.in.Connectivity.IsMember(b.ID)
 }

@@ -52,7 +52,8 @@ const maxLabel = 30
 
 func (t *table) labelWidth(e *raft.Entry) int { return frame.Width(t.labels.get(e, maxLabel)) }
 
-// extend prepends columns for earlier indexes while they fit in width cells. The given columns end at index last.
+// extend prepends columns for earlier log indexes until width cells are used. last is the log index of the last of the
+// given columns.
 func (t *table) extend(columns []logColumn, last raft.Index, label, width int) []logColumn {
 	for _, c := range columns {
 		width -= c.width + 1
@@ -67,8 +68,9 @@ func (t *table) extend(columns []logColumn, last raft.Index, label, width int) [
 	return columns
 }
 
-// fitColumns returns the columns that fit in width cells and end at index last. In order to include index first, it
-// shortens the labels, then shows only terms for older entries, and finally shows only terms for all entries.
+// fitColumns returns the log columns that fit in width cells and end at index last. If the columns do not reach back to
+// index first, fitColumns makes them narrower in stages: it shortens the labels, then shows only the term for older
+// entries, and finally shows only the term for all entries.
 func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColumn) {
 	reaches := func() bool { return len(columns) > 0 && columns[0].index <= first }
 	for _, label := range [...]int{maxLabel, 20, 16, 14, 11, 8} {

@@ -11,7 +11,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// maxChips bounds the work for a frame when a held or slow link has collected hundreds of messages.
+// maxChips is the maximum number of in-flight messages drawn in one frame. It bounds the drawing time when a held or
+// slow link has collected hundreds of messages.
 const maxChips = 32
 
 // bundle is a message together with the number of later messages of the same type held on the same link.
@@ -79,7 +80,8 @@ func (w *network) bundles() (list []bundle) {
 	return list
 }
 
-// drawMessages draws the in-flight messages. Only those of the most important rank get labels; the others are dots.
+// drawMessages draws the in-flight messages. Only the messages with the highest display priority get labels; the others
+// are drawn as dots.
 func (w *network) drawMessages() {
 	list, roomy := w.bundles(), w.area.H >= 14 && w.area.W >= 56
 	for i := range list {
@@ -103,7 +105,8 @@ func (w *network) drawMessages() {
 	}
 }
 
-// drawMessage draws the first label for which the link has space, or else a single symbol.
+// drawMessage draws a message on its link, using the first of the alternative labels that fits, or else a single
+// symbol.
 func (w *network) drawMessage(b *bundle, labels []string) bool {
 	s := w.link(b.From, b.To)
 	progress, end := w.progress(b.InFlight), w.endOfFlight(b.InFlight, s)
@@ -145,7 +148,8 @@ func messageSelection(m *transport.Message) view.Selection {
 	return view.Selection{Kind: view.Message, Message: m.ID, Event: m.SendEvent}
 }
 
-// withMark adds mark to a label. An arrow goes on the side that faces the receiver; any other mark goes in front.
+// withMark adds the symbol mark to a message's label. An arrow is placed on the side that faces the receiver; any other
+// symbol is placed before the label.
 func withMark(label, mark string, s segment) string {
 	if mark == s.arrow() && s.to.x >= s.from.x {
 		return " " + label + " " + mark + " "
@@ -170,7 +174,8 @@ func (w *network) isDoomed(f *transport.InFlight) bool {
 	return f.Lost || !w.in.View.Members[f.To-1].Up
 }
 
-// endOfFlight returns the fraction of its link at which a message is lost, or 1 if it arrives.
+// endOfFlight returns how far a message travels along its link, as a fraction of the link's length: 1 if the message
+// arrives, and less if it is lost on the way.
 func (w *network) endOfFlight(f *transport.InFlight, s segment) float64 {
 	switch {
 	case !w.isDoomed(f):

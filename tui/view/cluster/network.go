@@ -19,7 +19,7 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 	area, footer := r, frame.Rect{}
 	faults := p.faults()
 	if boxed {
-		area = p.in.Box(p.f, r, p.in.T("view.cluster.title"), p.c.Neutral)
+		area = p.in.DrawBox(p.f, r, p.in.T("view.cluster.title"), p.c.Neutral)
 		footer = r.Row(r.H-1).Inset(2, 0)
 	} else if l.networkHasFooter() {
 		area, footer = r.SplitBottom(1)
@@ -71,7 +71,8 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 // countWidth is the width of "+99" and a space.
 const countWidth = 4
 
-// omitAll counts all clients and non-heartbeat messages as omitted. It is used when the cards are not on a ring.
+// omitAll counts all clients and non-heartbeat messages as omitted. It is used when the members' cards are laid out in
+// rows, which leaves no space for clients and messages.
 func (w *network) omitAll() {
 	for _, b := range w.bundles() {
 		if b.rank != idle {

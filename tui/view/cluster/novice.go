@@ -37,7 +37,7 @@ func (p *painter) drawNovicePanel(r frame.Rect) {
 }
 
 func (p *painter) drawNoviceTimer(r frame.Rect, m *state.MemberView, thin bool) {
-	role, hue := p.in.Role(m)
+	role, hue := p.in.RoleLabel(m)
 	p.line(r, span{name(m.ID), bold(hue.Text)})
 	r = indent(r, len("n1 "))
 	left, runs := m.ElectionTimer()

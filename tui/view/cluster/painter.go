@@ -37,15 +37,15 @@ func (p *painter) line(r frame.Rect, spans ...span) int {
 	return x
 }
 
-// pill fills r with a style's background and centers text in its middle row.
+// pill draws a label on a colored background: it fills r with the style's background and centers text in r.
 func (p *painter) pill(r frame.Rect, style frame.Style, text string) {
 	p.f.Clear(r, style)
 	p.f.TextIn(r.Row((r.H-1)/2), frame.Center, style, text)
 }
 
-// selectable registers s and marks r if s is selected.
+// selectable makes the area r clickable as the object s, and highlights r if s is selected.
 func (p *painter) selectable(r frame.Rect, s view.Selection) {
-	if p.in.Selectable(p.f, r, s) {
+	if p.in.AddTarget(p.f, r, s) {
 		style := p.c.Motion.Solid
 		style.Attrs |= frame.Underline
 		p.f.Tint(r, style)

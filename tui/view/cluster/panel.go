@@ -10,11 +10,11 @@ import (
 func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 	title, hue := p.panelTitle(min(r.W-8, 40))
 	switch {
-	case p.in.Novice && p.in.Projector && r.H > len(p.in.View.Members):
+	case p.in.Beginner && p.in.Projector && r.H > len(p.in.View.Members):
 		p.drawNovicePanel(r.Inset(2, 0))
 		return
 	case boxed:
-		r = p.in.Box(p.f, r, title, hue).Inset(1, 0)
+		r = p.in.DrawBox(p.f, r, title, hue).Inset(1, 0)
 		if r.H >= 18 {
 			r = below(r, 1)
 		}

@@ -20,7 +20,8 @@ type partition struct {
 func findPartition(g *explain.Connectivity) partition {
 	var p partition
 	var seen [config.MaxNodes]bool
-	// A member outside the configuration belongs to a side but does not connect two sides.
+	// A member that is not in the cluster configuration is assigned to a side, but its links do not merge two sides
+	// into one.
 	for _, outsiders := range []bool{false, true} {
 		for i, first := range g.View.Members {
 			if seen[i] || !outsiders && !g.IsMember(first.ID) {
@@ -59,7 +60,8 @@ func (p *partition) largest() (side int) {
 	return side
 }
 
-// buildWalls builds a partition wall around each group of adjacent cards on the same side, except for the largest side.
+// buildWalls computes the walls, the lines that show a network partition. Each group of adjacent member cards on the
+// same side of the partition gets a wall, except on the largest side.
 func (w *network) buildWalls() {
 	if len(w.partition.sides) < 2 {
 		return
@@ -93,7 +95,7 @@ func (w *network) drawWalls() {
 	w.flush(w.f, glyph, true)
 }
 
-// wallAt returns the fraction of a link at which it first meets a wall.
+// wallAt returns the point at which a link first crosses a partition wall, as a fraction of the link's length.
 func (w *network) wallAt(link segment) float64 {
 	first := 1.0
 	for _, wall := range w.walls {
@@ -107,8 +109,9 @@ func (w *network) wallAt(link segment) float64 {
 	return max(0.15, min(first, 0.8))
 }
 
-// fence returns the wall around the cards first to last, which passes halfway between them and their outer neighbors.
-// Because the ring is convex, the wall crosses exactly the links that leave this group of cards.
+// fence returns the partition wall around the member cards with indexes first to last. The wall passes halfway between
+// that group and the neighboring cards. Because the ring of cards is convex, the wall crosses exactly the links that
+// leave the group.
 func (w *network) fence(first, last int) []segment {
 	const far = 4 // far enough to leave the area
 	hub := w.hub()
@@ -139,7 +142,7 @@ func (w *network) labelWalls() {
 	}
 }
 
-// isOuter reports whether a piece of a wall runs to the edge of the area.
+// isOuter reports whether a segment of a partition wall extends to the edge of the network diagram.
 func (w *network) isOuter(s segment) bool { return !w.area.Contains(int(s.to.x), int(s.to.y)) }
 
 func (p *painter) sideHasQuorum(side int) bool {

@@ -85,14 +85,15 @@ func (p *painter) responseStep(o *api.Op) step {
 		s.text, s.state = strings.TrimPrefix(o.Err, "etcdserver: "), failed
 	default:
 		_, outcome := p.outcome(o, 16)
-		took := view.Duration(o.ReturnTime - o.CallTime)
+		took := view.FormatDuration(o.ReturnTime - o.CallTime)
 		s.text = p.in.T("view.cluster.path.got", "client", client, "outcome", outcome.text, "time", took)
 		s.state = done
 	}
 	return s
 }
 
-// drawPath draws the steps from top to bottom. If r is too short, it keeps those around the current one.
+// drawPath draws the steps of the tracked request from top to bottom. If r is too short for all steps, drawPath shows
+// the steps around the current one.
 func (p *painter) drawPath(r frame.Rect, steps []step) {
 	current := slices.IndexFunc(steps, func(s step) bool { return s.state == active || s.state == failed })
 	if current < 0 {
@@ -135,7 +136,8 @@ func around(steps []step, current, n int) []step {
 	return steps[first : first+n]
 }
 
-// drawSteps draws the steps connected by a line. A step's tally is drawn below it, with seats of the given height.
+// drawSteps draws a request's steps, connected by a line. If a step waits for a quorum, its tally is drawn below the
+// step, as one box of the given height per voter.
 func (p *painter) drawSteps(r frame.Rect, steps []step, seatHeight int) {
 	pitch, spare := 1, r.H-len(steps)
 	for i := range steps {

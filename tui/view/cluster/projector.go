@@ -7,7 +7,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// drawProjectorPanel draws one large count above the members' logs or, while those are hidden, above their timers.
+// drawProjectorPanel draws the panel in projector mode: the count of votes or acknowledgments in large digits, above
+// the members' logs or, if the logs are hidden, above the members' election timers.
 func (p *painter) drawProjectorPanel(r frame.Rect) {
 	n := len(p.in.View.Members)
 	const countRows = bigRows + 2
@@ -68,7 +69,7 @@ func (p *painter) drawLargeCard(r frame.Rect, m *state.MemberView, c *card, styl
 	if r.H > bigRows+1 {
 		text := indent(r.Inset(0, 1), bigtext.Large.Draw(p.f, r.X+2, r.Y+1, plain, name(m.ID))-r.X)
 		role := text.Row(1)
-		if !p.in.Novice {
+		if !p.in.Beginner {
 			p.pill(role, style, p.in.T("view.cluster.term", "term", number(m.Raft.Term)))
 			role = text.Row(0)
 		}
@@ -77,7 +78,7 @@ func (p *painter) drawLargeCard(r frame.Rect, m *state.MemberView, c *card, styl
 		return
 	}
 	side := indent(r, bigtext.Large.Draw(p.f, r.X+1, r.Y, plain, name(m.ID))-r.X)
-	if !p.in.Novice {
+	if !p.in.Beginner {
 		p.pill(side.Row(1), bold(style), shortTerm(m.Raft.Term))
 	}
 	switch last := r.Row(bigRows); {

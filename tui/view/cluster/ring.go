@@ -105,7 +105,7 @@ func (g *ring) fits(r frame.Rect, gap int) bool {
 // center returns the center of the i-th card; i wraps around.
 func (g *ring) center(i int) point { return centerOf(g.cards[(i+g.n)%g.n]) }
 
-// hub returns the middle of the ring.
+// hub returns the center point of the ring of member cards.
 func (g *ring) hub() (p point) {
 	for i := range g.n {
 		c := g.center(i)
@@ -118,7 +118,8 @@ func (g *ring) link(from, to raft.ID) segment {
 	return segment{g.center(int(from) - 1), g.center(int(to) - 1)}
 }
 
-// clearance returns the fraction of a link from which a label of w cells no longer touches the sender's card.
+// clearance returns how far along the link s a label of w cells must be placed so as not to touch the sender's card.
+// The result is a fraction of the link's length, at most 0.5.
 func (g *ring) clearance(s segment, w int) float64 {
 	card := g.cards[0]
 	sideways := (float64(card.W+w)/2 + 1) / math.Abs(s.to.x-s.from.x)

@@ -17,17 +17,18 @@ type keyColumn struct {
 	width int
 }
 
-// leastKeys is the number of keys that the MVCC column tries to show, by growing or by shortening values.
+// leastKeys is the number of keys that the MVCC column tries to show. To fit that many, the column is widened or the
+// values are shortened.
 const leastKeys = 3
 
 // keyWidth returns the width needed for a key's shortened name and its values on all members.
 func (p *painter) keyWidth(key string) int {
 	const widestKey, widestValue = 8, 24
-	width := frame.Width(view.Shorten(key, widestKey))
+	width := frame.Width(view.ShortenKey(key, widestKey))
 	for _, m := range p.in.View.Members {
 		if m.Store != nil {
 			kv, _ := m.Store.Get(key, 0)
-			width = max(width, frame.Width(view.Clip(kv.Value, widestValue)))
+			width = max(width, frame.Width(view.ShortenValue(kv.Value, widestValue)))
 		}
 	}
 	return width
@@ -45,13 +46,13 @@ func (p *painter) storeWidth() int {
 // elide shortens a value to at most width cells by removing its middle. Values such as addresses often differ only at
 // the end, which must stay visible so that a stale value can be recognized.
 func elide(value []byte, width int) string {
-	whole := view.Clip(value, width+2)
+	whole := view.ShortenValue(value, width+2)
 	if frame.Width(whole) <= width {
 		return whole
 	}
-	head := strings.TrimSuffix(view.Clip(value, (width+1)/3+1), "…")
+	head := strings.TrimSuffix(view.ShortenValue(value, (width+1)/3+1), "…")
 	tail := value[max(0, len(value)-utf8.UTFMax*(width+1)):]
-	return head + view.Shorten(string(tail), width-frame.Width(head))
+	return head + view.ShortenKey(string(tail), width-frame.Width(head))
 }
 
 // keyColumns returns the keys that fit into width cells, in alphabetical order.
@@ -86,7 +87,7 @@ func (t *table) keyColumns(width int) (columns []keyColumn) {
 	}
 	for i := range columns {
 		c := &columns[i]
-		more := max(0, min(spare/(len(columns)-i), frame.Width(view.Shorten(c.key, maxLabel))+1-c.width))
+		more := max(0, min(spare/(len(columns)-i), frame.Width(view.ShortenKey(c.key, maxLabel))+1-c.width))
 		c.width, spare = c.width+more, spare-more
 	}
 	slices.SortFunc(columns, func(a, b keyColumn) int { return strings.Compare(a.key, b.key) })
@@ -108,12 +109,12 @@ func (t *table) drawStores(r frame.Rect) {
 		t.line(head, span{fitting(head.W, t.in.T("view.cluster.mvcc.no-keys"), ""), t.c.Dim})
 	}
 	for _, c := range columns {
-		t.line(head, span{view.Shorten(c.key, c.width), t.c.MVCC.Text})
+		t.line(head, span{view.ShortenKey(c.key, c.width), t.c.MVCC.Text})
 		head = indent(head, c.width+1)
 	}
 	for i, m := range t.in.View.Members {
 		if m.Store == nil {
-			role, _ := t.in.Role(m)
+			role, _ := t.in.RoleLabel(m)
 			t.line(t.cell(r, i), span{fitting(r.W, t.in.T("view.cluster.mvcc.down", "role", role), role), t.c.Dim})
 			continue
 		}
@@ -145,7 +146,8 @@ func (t *table) drawStoreTitle(r frame.Rect, shown int, explainStale bool) {
 // staleMark follows a value that is outdated compared with another member's store.
 const staleMark = "*"
 
-// drawValues draws a member's values. It returns false if one is stale and there was no space to explain the mark.
+// drawValues draws the values of the keys in a member's store. It returns false if a value is stale and there was no
+// space to explain staleMark.
 func (t *table) drawValues(r frame.Rect, m *state.MemberView, columns []keyColumn) bool {
 	rest, stale := r.Row(0), false
 	for _, c := range columns {

@@ -50,8 +50,8 @@ func (s *summary) chooseSubject(in *view.Input) panelSubject {
 	return st
 }
 
-// withEntry returns o with the term and index of its log entry set. They are looked up in the history for membership
-// changes, whose api.Op does not record them.
+// withEntry returns the operation o with the term and index of its log entry filled in. For a membership change, api.Op
+// records neither, so withEntry looks them up in the history.
 func withEntry(in *view.Input, o *api.Op) *api.Op {
 	const lookAhead = 2000 // events
 	if o.Index > 0 || o.Mode() != api.ConfChange || in.Event == nil {
@@ -70,8 +70,8 @@ func withEntry(in *view.Input, o *api.Op) *api.Op {
 	return o
 }
 
-// currentRequest returns the selected request, or else the banner's request, or else the latest request. It returns nil
-// if the panel should show the election instead.
+// currentRequest returns the request to show in the panel: the selected request, or else the request that the banner
+// describes, or else the latest request. It returns nil if the panel should show the election instead.
 func currentRequest(in *view.Input) *api.Op {
 	find := func(ok func(*api.Op) bool) *api.Op {
 		for _, o := range slices.Backward(in.View.Ops) {
@@ -92,7 +92,7 @@ func currentRequest(in *view.Input) *api.Op {
 	if o := find(func(o *api.Op) bool { return now.Index > 0 && o.Index == now.Index && o.Term == now.Term }); o != nil {
 		return o
 	}
-	if g.Leader == nil || in.HideTimers || in.Choosing {
+	if g.Leader == nil || in.HideTimers || in.PickMember {
 		return nil
 	}
 	o := find(func(o *api.Op) bool { return o.Parent == 0 })

@@ -19,7 +19,8 @@ type table struct {
 	names, log, wal, mvcc, watch frame.Rect
 }
 
-// newTable divides the table into columns. A hidden layer leaves its column empty, unless all after it are hidden too.
+// newTable divides the table into columns, one per storage layer. The column of a hidden layer is left empty, and is
+// removed only if all layers to its right are hidden too.
 func (p *painter) newTable(l *layout) *table {
 	t := &table{painter: p, pitch: l.pitch, enlarged: l.enlarged, box: l.table, listsFaults: !l.networkHasFooter()}
 	if l.table.W < 60 { // omit the side borders on narrow screens
@@ -101,7 +102,7 @@ func (t *table) draw() {
 	t.drawDividers()
 }
 
-// open draws a column's separator and title, and returns the space for its contents.
+// open draws a column's separator and title, and returns the area for the column's contents.
 func (t *table) open(column frame.Rect, layer view.Layers, hue theme.Hue, title string) frame.Rect {
 	if column.W < 6 || !t.in.Shows(layer) {
 		return frame.Rect{}
@@ -116,8 +117,8 @@ func titleRow(column frame.Rect) frame.Rect {
 	return frame.Rect{X: column.X, Y: column.Y - 1, W: column.W, H: 1}
 }
 
-// cell returns the i-th member's area in a column. In multi-row cells, the last row is reserved for a partition
-// divider.
+// cell returns the i-th member's area in a column. If a member has several rows, the last row is reserved for the line
+// that marks a network partition.
 func (t *table) cell(column frame.Rect, i int) frame.Rect {
 	rows := t.pitch
 	if rows > 1 && (rows > 2 || t.dividesAfter(i)) {
@@ -152,7 +153,7 @@ func (t *table) drawName(r frame.Rect, m *state.MemberView) {
 			t.line(indent(r.Row(1), 1), span{c.role, c.hue.Text})
 		}
 	}
-	t.in.Selectable(t.f, r.Row(0), view.Selection{Kind: view.Member, Member: m.ID})
+	t.in.AddTarget(t.f, r.Row(0), view.Selection{Kind: view.Member, Member: m.ID})
 }
 
 // drawDividers draws the partition boundaries across the table, labeled with whether each side has a quorum.

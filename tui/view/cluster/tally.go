@@ -26,11 +26,12 @@ func (p *painter) emptyTally() *tally {
 	return &tally{Tally: explain.Tally{N: 1, Rows: [2]explain.Row{{Voters: g.Voters, Quorum: g.Quorum}}}, hue: p.c.Neutral}
 }
 
-// rows returns the height of the tally with seats of the given height. Height 0 is one line without a bracket.
+// rows returns the number of screen rows that the tally needs if each voter's box has the given height. A height of 0
+// selects the compact one-line form.
 func (t *tally) rows(seatHeight int) int { return t.N * (seatHeight + 1) }
 
-// drawTally draws one seat per voter, filled from the left, and a bracket under the number of seats needed for a
-// quorum.
+// drawTally draws one box per voter, fills one box from the left for each vote or acknowledgment, and draws a bracket
+// under as many boxes as a quorum needs.
 func (p *painter) drawTally(r frame.Rect, t *tally, seatHeight int) {
 	for i := range t.N {
 		var area frame.Rect
@@ -91,7 +92,7 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 	p.drawBracket(r.Row(height), width, p.quorumText(row), hue)
 }
 
-// drawSeatLegend explains the seats of a tally while some responses are in flight.
+// drawSeatLegend draws a legend for the voters' boxes of a tally while some responses are still in flight.
 func (p *painter) drawSeatLegend(r frame.Rect, t *tally) {
 	row, hue := &t.Rows[0], t.hue
 	if row.InFlight.Len() == 0 || row.Granted.Len() == 0 {
@@ -111,7 +112,8 @@ func (p *painter) drawSeatLegend(r frame.Rect, t *tally) {
 	}
 }
 
-// drawSeat draws one seat. A tall seat is inset by half a row at the top and bottom to separate it from adjacent text.
+// drawSeat draws one voter's box in a tally. A tall box is inset by half a row at the top and bottom to separate it
+// from adjacent text.
 func (p *painter) drawSeat(r frame.Rect, style frame.Style, text string) {
 	p.pill(r, style, text)
 	if r.H >= 3 && style.BG != 0 && !p.in.Theme.Glyph.ASCII {
@@ -121,7 +123,7 @@ func (p *painter) drawSeat(r frame.Rect, style frame.Style, text string) {
 }
 
 func (p *painter) quorumText(row *explain.Row) string {
-	if p.in.Novice {
+	if p.in.Beginner {
 		return p.in.T("view.cluster.novice.majority")
 	}
 	return p.in.T("view.cluster.quorum", "n", number(row.Quorum))
@@ -142,7 +144,8 @@ func (p *painter) drawBracket(r frame.Rect, width int, label string, hue theme.H
 	}
 }
 
-// drawBigTally draws the count in large digits beside a caption, above tall seats. It returns the space that is left.
+// drawBigTally draws a tally for projector mode: the count in large digits beside a caption, and a tall box per voter
+// below. It returns the unused area.
 func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rect {
 	row, hue := &t.Rows[0], t.hue
 	if row.Granted.Len() >= row.Quorum {

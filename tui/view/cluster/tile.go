@@ -29,8 +29,8 @@ type tile struct {
 	state entryState
 }
 
-// tiles returns the tiles of a member at index i: the current entry and, if the logs are enlarged, the entry that was
-// recently truncated at that index.
+// tiles returns the log entries to draw for a member at index i: the current entry and, if the logs are enlarged, the
+// entry that was recently truncated at that index.
 func (t *table) tiles(m *state.MemberView, i raft.Index) (list [2]tile, n int) {
 	if !hasLog(m) {
 		return list, 0
@@ -75,7 +75,7 @@ func (t *table) tileHeight() int {
 	return 1
 }
 
-// stacked reports whether a tile has its term above its label, rather than before it.
+// stacked reports whether a log entry is drawn with its term above its label, rather than on the same line.
 func (t *table) stacked() bool { return t.enlarged && t.pitch > 2 }
 
 // tileStyle returns the style for an entry state and the brackets that identify the state without color. In projector

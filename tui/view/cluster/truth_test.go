@@ -25,7 +25,7 @@ import (
 
 func TestPictureMatchesState(t *testing.T) {
 	v, checked := cluster.New(), map[string]int{}
-	viewtest.Random(t, effort.Pick(4, 18, 200), func(t *testing.T, in *view.Input, w, h int) {
+	viewtest.RunRandom(t, effort.Pick(4, 18, 200), func(t *testing.T, in *view.Input, w, h int) {
 		in.LargeLogs = in.Pos%7 == 0
 		p := picture{t, viewtest.Draw(t, v, in, w, h), in, checked}
 		p.check()

@@ -127,10 +127,10 @@ func TestOptions(t *testing.T) {
 		{"no WAL", func(in *view.Input) { in.Hidden = view.WAL }, []string{"Raft log", "MVCC", "c3"}, []string{"WAL"}},
 		{"no timers", func(in *view.Input) { in.HideTimers = true }, []string{"follower"}, []string{"━"}},
 		{"novice", func(in *view.Input) {
-			in.Hidden, in.Novice, in.Projector = view.AllLayers, true, true
+			in.Hidden, in.Beginner, in.Projector = view.AllLayers, true, true
 		}, []string{"LEADER", "asks for votes"}, []string{"quorum", "term"}},
 		{"prediction", func(in *view.Input) {
-			in.Choosing, in.Prediction = true, 3
+			in.PickMember, in.Prediction = true, 3
 		}, []string{"press 1", "your pick"}, []string{"press 3"}},
 		{"names", func(in *view.Input) { in.Names = []string{"Ana"} }, []string{"Ana put seat=ben"}, []string{"c1"}},
 		{"projector", func(in *view.Input) { in.Projector = true }, []string{"█", "quorum 3", "[t1      ]", "#4"}, []string{"WAL"}},
@@ -181,10 +181,10 @@ func TestReducedMotion(t *testing.T) {
 
 func TestAnySize(t *testing.T) {
 	v := cluster.New()
-	viewtest.Random(t, effort.Pick(2, 9, 50), func(t *testing.T, in *view.Input, w, h int) {
+	viewtest.RunRandom(t, effort.Pick(2, 9, 50), func(t *testing.T, in *view.Input, w, h int) {
 		bits := int(in.Pos * 2654435761 >> 4 & 0xffffff)
-		in.Projector, in.LargeLogs, in.Choosing = bits%3 == 0, bits%5 == 0, bits%7 == 0
-		if in.Novice = bits%11 == 0; bits%4 == 0 {
+		in.Projector, in.LargeLogs, in.PickMember = bits%3 == 0, bits%5 == 0, bits%7 == 0
+		if in.Beginner = bits%11 == 0; bits%4 == 0 {
 			in.Hidden = view.Layers(bits>>4) & view.AllLayers
 		}
 		keys := []string{"up", "left", "home", "o", "K", "e", "pgup"}

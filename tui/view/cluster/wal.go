@@ -29,7 +29,7 @@ func inspectTail(in *view.Input, m *state.MemberView) walTail {
 			break
 		}
 	}
-	// A restart reads up to the first record that is not intact.
+	// On restart, a member reads its WAL only up to the first damaged record.
 	last, intact := m.Raft.DurableIndex, true
 	for i := synced; i < len(m.Disk.Records); i++ {
 		r := &m.Disk.Records[i]
@@ -88,7 +88,8 @@ func (t *table) drawWALs(r frame.Rect) {
 	}
 }
 
-// tailState returns a word and a symbol for a member's last entry, which is not synced.
+// tailState returns a word and a symbol that describe the disk state of a member's last log entry, which must be
+// unsynced.
 func (p *painter) tailState(m *state.MemberView) (word span, symbol string) {
 	switch tail := &p.logs.tails[m.ID-1]; {
 	case tail.lost > 0:

@@ -54,7 +54,7 @@ func (t *table) drawWatchers(r frame.Rect) {
 
 // watcherName returns the name of a watcher's client, with a mark if the watcher is not synced.
 func (p *painter) watcherName(m *state.MemberView, o *api.Op, width int) span {
-	who := view.Clip(p.in.ClientName(o.Client()), width)
+	who := view.ShortenValue(p.in.ClientName(o.Client()), width)
 	if watcherState(m, o) != watch.Synced {
 		return span{who + "△ ", bold(p.c.Candidate.Text)}
 	}
@@ -64,9 +64,9 @@ func (p *painter) watcherName(m *state.MemberView, o *api.Op, width int) span {
 // watchedKey returns the key of a watch, with an ellipsis if it watches a range.
 func watchedKey(o *api.Op, width int) string {
 	if o.End() != nil {
-		return view.Shorten(string(o.Key()), width-1) + "…"
+		return view.ShortenKey(string(o.Key()), width-1) + "…"
 	}
-	return view.Shorten(string(o.Key()), width)
+	return view.ShortenKey(string(o.Key()), width)
 }
 
 // drawTallWatcher draws a watcher in two rows: the watched key and the last event received.
@@ -107,9 +107,9 @@ func (p *painter) lastSeen(o *api.Op, width int) span {
 	text := view.KeyValue(e.KV.Key, e.KV.Value, width)
 	switch {
 	case e.Delete:
-		text = "del " + view.Shorten(string(e.KV.Key), width-len("del "))
+		text = "del " + view.ShortenKey(string(e.KV.Key), width-len("del "))
 	case o.End() == nil && width < 8:
-		text = view.Clip(e.KV.Value, width)
+		text = view.ShortenValue(e.KV.Value, width)
 	}
 	return span{text, p.c.Watch.Text}
 }
@@ -120,7 +120,7 @@ func (p *painter) watcherDetail(m *state.MemberView, o *api.Op, width int) span 
 	case state != watch.Synced:
 		return span{state.String(), p.c.Candidate.Text}
 	case len(o.Received) == 0:
-		return span{"watch " + view.Shorten(string(o.Key()), width-len("watch ")), p.c.Dim}
+		return span{"watch " + view.ShortenKey(string(o.Key()), width-len("watch ")), p.c.Dim}
 	}
 	return span{p.in.T("view.cluster.watch.revision", "rev", number(lastRevision(o))), p.c.Dim}
 }

@@ -81,7 +81,7 @@ func (p *painter) raftStep(w *write) step {
 		s.text, s.state = p.in.T("view.cluster.path.entry", "index", index(w.Index), "term", number(w.Term)), done
 	case via == nil || w.State != api.OpPending:
 	case !via.Up || via.Paused:
-		role, _ := p.in.Role(via)
+		role, _ := p.in.RoleLabel(via)
 		s.text = name(via.ID) + ": " + role
 	case via.Raft.Lead == raft.None:
 		s.text = p.in.T("view.cluster.path.no-leader", "who", name(via.ID))

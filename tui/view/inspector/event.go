@@ -13,7 +13,7 @@ func (s *sheet) event(id uint64) bool {
 		return false
 	}
 	s.title = in.T("inspector.event.title", "id", i18n.Number(id), "at", e.At.String())
-	s.text(s.c.Strong, view.Clip(i18n.Event(in.Lang, e), maxValueCells))
+	s.text(s.c.Strong, view.ShortenValue(i18n.Event(in.Lang, e), maxValueCells))
 	rule, source := e.Reason()
 	s.heading(in.T("inspector.event.rule", "rule", rule))
 	s.text(s.c.Text, i18n.Rule(in.Lang, rule))
@@ -28,7 +28,7 @@ func (s *sheet) event(id uint64) bool {
 	}
 	for _, id := range e.Causes {
 		if cause := recorded(in, id); cause != nil {
-			s.text(s.c.Text, "@"+i18n.Number(id)+" "+view.Clip(i18n.Event(in.Lang, cause), maxValueCells))
+			s.text(s.c.Text, "@"+i18n.Number(id)+" "+view.ShortenValue(i18n.Event(in.Lang, cause), maxValueCells))
 		}
 	}
 	if len(e.Sent) > 0 {
@@ -40,7 +40,7 @@ func (s *sheet) event(id uint64) bool {
 	return true
 }
 
-// recorded returns an event of the history, or nil.
+// recorded returns the event with the given ID, or nil if the history does not contain that event.
 func recorded(in *view.Input, id uint64) *event.Event {
 	if in.Event == nil || id == 0 {
 		return nil

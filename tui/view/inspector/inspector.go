@@ -22,7 +22,7 @@ type Inspector struct {
 	page  int // number of visible lines
 }
 
-// subject is the cache key of a sheet.
+// subject identifies what the inspector is showing. It is the cache key for the formatted content.
 type subject struct {
 	state     *state.View
 	selection view.Selection

@@ -41,7 +41,7 @@ func inspect(t *testing.T, in *view.Input, sel view.Selection, fields ...any) st
 }
 
 func TestFieldsEqualState(t *testing.T) {
-	viewtest.Random(t, effort.Pick(2, 9, 60), func(t *testing.T, in *view.Input, _, _ int) {
+	viewtest.RunRandom(t, effort.Pick(2, 9, 60), func(t *testing.T, in *view.Input, _, _ int) {
 		checkMember(t, in, in.View.Members[int(in.Pos)%len(in.View.Members)])
 		for _, f := range in.View.InFlight[:min(2, len(in.View.InFlight))] {
 			fields := []any{"Type", f.Type, "term", f.Term}

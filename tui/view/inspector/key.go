@@ -29,7 +29,7 @@ func (s *sheet) key(m *state.MemberView, key string, rev int64) bool {
 	}
 	history, indexed := store.Key(key)
 	row, found := rowAt(store, &history, key, rev)
-	s.title = s.in.T("inspector.key.title", "key", view.Shorten(key, s.width/2), "who", memberName(m.ID))
+	s.title = s.in.T("inspector.key.title", "key", view.ShortenKey(key, s.width/2), "who", memberName(m.ID))
 	s.hue = s.c.MVCC
 	if found {
 		s.row(m, &row)

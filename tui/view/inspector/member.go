@@ -15,7 +15,7 @@ import (
 // member lists a member's state as in Figure 2 of the Raft paper, followed by etcd's additional state.
 func (s *sheet) member(m *state.MemberView) {
 	in, r := s.in, &m.Raft
-	role, hue := in.Role(m)
+	role, hue := in.RoleLabel(m)
 	s.title, s.hue = memberName(m.ID)+" "+role, hue
 	if !m.Up {
 		s.text(s.c.Fault.Text, in.T("inspector.member.down", "why", i18n.DownReason(in.Lang, m.DownReason)))
@@ -147,12 +147,12 @@ func (s *sheet) auth(m *state.MemberView) {
 	s.field("authRevision", m.Auth.Revision, "")
 	users, countUsers := limited(s, m.Auth.Users)
 	for _, u := range users {
-		s.field("user", quoted(u.Name), view.Clip(strings.Join(u.Roles, ", "), maxValueCells))
+		s.field("user", quoted(u.Name), view.ShortenValue(strings.Join(u.Roles, ", "), maxValueCells))
 	}
 	countUsers()
 	roles, countRoles := limited(s, m.Auth.Roles)
 	for _, r := range roles {
-		s.field("role", quoted(r.Name), view.Clip(apitext.Permissions(r.Permissions), maxValueCells))
+		s.field("role", quoted(r.Name), view.ShortenValue(apitext.Permissions(r.Permissions), maxValueCells))
 	}
 	countRoles()
 }

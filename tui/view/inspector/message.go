@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// searchedEvents bounds the search of the history for a message that has arrived.
+// searchedEvents is the maximum number of events searched to find a selected message that is no longer in flight.
 const searchedEvents = 5000
 
 func (s *sheet) message(sel view.Selection) bool {
@@ -46,7 +46,8 @@ func (s *sheet) message(sel view.Selection) bool {
 	return true
 }
 
-// arguments lists the fields of a message under the paper's names, with those of raftpb.Message as notes.
+// arguments lists the fields of a message under their names in the Raft paper, with the corresponding raftpb.Message
+// field names as notes.
 func (s *sheet) arguments(m *transport.Message) {
 	switch m.Type {
 	case raft.MsgApp:
@@ -118,7 +119,8 @@ func findMessage(in *view.Input, sel view.Selection) (*transport.Message, *trans
 			return f.Message, f
 		}
 	}
-	// The event that made a duplicate does not list it, so it is found where it arrives, which may be in the future.
+	// A duplicated message is not recorded in the event that duplicated it. Search for the event that delivers the
+	// duplicate instead, which may be after the current position.
 	for id := sel.Event; id != 0 && id <= max(in.End, in.Pos) && id-sel.Event < searchedEvents; id++ {
 		if m := messageIn(in, id, sel.Message); m != nil {
 			return m, nil

@@ -52,7 +52,7 @@ func (s *sheet) response(o *api.Op) {
 		s.field(in.T("inspector.request.latency"), o.ReturnTime-o.CallTime, "")
 	}
 	if o.Err != "" {
-		s.styled("error", s.c.Fault.Text, view.Clip(o.Err, maxValueCells), "")
+		s.styled("error", s.c.Fault.Text, view.ShortenValue(o.Err, maxValueCells), "")
 	}
 	if o.Rev != 0 {
 		s.field("header.revision", o.Rev, "")
@@ -62,7 +62,7 @@ func (s *sheet) response(o *api.Op) {
 		s.field("kvs", quoted(kv.Key)+" "+quoted(kv.Value), "mod_revision "+i18n.Number(kv.ModRevision))
 	}
 	if countRest(); len(kvs) == 0 {
-		s.text(s.c.Strong, view.Clip(apitext.Summary(o), maxValueCells))
+		s.text(s.c.Strong, view.ShortenValue(apitext.Summary(o), maxValueCells))
 	}
 }
 

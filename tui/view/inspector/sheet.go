@@ -93,7 +93,7 @@ func (s *sheet) styled(name string, style frame.Style, value any, note string) {
 
 // quoted returns a key or value in quotes, followed by its size if it is long.
 func quoted[S ~string | ~[]byte](value S) string {
-	text := view.Clip(value, maxValueCells)
+	text := view.ShortenValue(value, maxValueCells)
 	if len(value) > 64 {
 		return fmt.Sprintf(`"%s" (%d B)`, text, len(value))
 	}
@@ -121,8 +121,8 @@ func (s *sheet) conditions(list []i18n.Condition) {
 	}
 }
 
-// dump adds a hex dump of data, which begins at the given offset of its file. Bytes from index public on are masked,
-// except zeros, which show where a write was torn.
+// dump adds a hex dump of data. offset is the position of data in its file. The bytes in data[public:] may hold secrets
+// and are masked, except for zero bytes, which show where a write was torn.
 func (s *sheet) dump(data []byte, public int, offset int64, style func(i int) frame.Style) {
 	const addressWidth = 8
 	perLine := 8

@@ -15,15 +15,16 @@ import (
 // described is the maximum number of keys, and of watchers, that Describe lists.
 const described = 20
 
-// Describe returns the member's route and the content of each layer as text.
+// Describe implements [view.View]. It lists the steps of the highlighted request or task, and the content of each of
+// the member's layers.
 func (v *View) Describe(in *view.Input) []string {
 	m := in.Member()
 	if m == nil {
 		return nil
 	}
 	r := v.follow(in, m)
-	role, _ := in.Role(m)
-	lines := []string{api.MemberName(m.ID) + " " + role + ": " + view.Clip(r.title, 200)}
+	role, _ := in.RoleLabel(m)
+	lines := []string{api.MemberName(m.ID) + " " + role + ": " + view.ShortenValue(r.title, 200)}
 	marks := [...]string{
 		ahead: in.T("view.member.ahead"), done: in.T("view.member.done"),
 		active: in.T("view.member.active"), failed: in.T("view.member.failed"),
@@ -43,7 +44,7 @@ func (v *View) Describe(in *view.Input) []string {
 	}
 	if in.Shows(view.WAL) {
 		for _, f := range m.Disk.Files {
-			lines = append(lines, in.T("view.member.text.file", "name", view.Clip(disk.ShortName(f.Name), 80),
+			lines = append(lines, in.T("view.member.text.file", "name", view.ShortenValue(disk.ShortName(f.Name), 80),
 				"written", apitext.Bytes(f.Written), "synced", apitext.Bytes(f.Synced)))
 		}
 	}
@@ -60,7 +61,7 @@ func describeStore(in *view.Input, m *state.MemberView) (lines []string) {
 		lines = append(lines, in.T("view.member.text.store", "rev", i18n.Number(store.Revision),
 			"keys", i18n.Number(store.Len()), "rows", i18n.Number(store.Pending-store.PendingRows)))
 		for _, k := range store.Keys(described) {
-			text := view.Shorten(k.Key, 60) + " " + in.T("view.member.text.deleted")
+			text := view.ShortenKey(k.Key, 60) + " " + in.T("view.member.text.deleted")
 			if kv, ok := store.Get(k.Key, 0); ok {
 				text = view.KeyValue(kv.Key, kv.Value, 100) + " rev " + i18n.Number(kv.ModRevision)
 			}
@@ -70,7 +71,7 @@ func describeStore(in *view.Input, m *state.MemberView) (lines []string) {
 	}
 	if in.Shows(view.Watch) {
 		for _, w := range m.Watchers[:min(len(m.Watchers), described)] {
-			key := view.Shorten(watchedKeys(&w), 60)
+			key := view.ShortenKey(watchedKeys(&w), 60)
 			lines = append(lines, "watch "+key+": "+w.State.String()+", rev "+i18n.Number(w.Position))
 		}
 		lines = append(lines, plus(int64(len(m.Watchers)-described)))

@@ -31,7 +31,7 @@ func (p *painter) drawCache() {
 	}
 }
 
-// outside counts the entries of a set that are not in the window.
+// outside returns the number of entries in set whose log indexes are outside the displayed range.
 func (p *painter) outside(set *recordSet) (n int64) {
 	for _, r := range set.entries {
 		if r.Index < p.window.first || r.Index > p.window.last {
@@ -71,7 +71,7 @@ func (p *painter) drawSegment() {
 	}
 }
 
-// drawRecords draws the entry records of a set, each in the column of its index.
+// drawRecords draws the WAL entry records in set, each in the screen column of its log index.
 func (p *painter) drawRecords(r frame.Rect, box part, set *recordSet, lines int) {
 	if r.Empty() {
 		return
@@ -160,7 +160,8 @@ func (p *painter) drawSequence(w *rowWriter) {
 	w.put(p.c.Dim, plus(int64(len(records)-end)))
 }
 
-// sequenceRange returns the range of records that fits: the latest records, or a range that starts at the selected one.
+// sequenceRange returns the range of WAL records that fits on the screen: the latest records, or a range that starts at
+// the selected record.
 func (p *painter) sequenceRange(records []record, room int) (first, end int) {
 	selected := len(records)
 	if i := p.wal.find(&p.in.Selection); i >= 0 {
@@ -192,7 +193,8 @@ func recordText(r *record) string {
 	return r.Type.String()
 }
 
-// drawReplayMark connects bbolt's consistent index to that index in the WAL. Later entries are reapplied on restart.
+// drawReplayMark draws a line from bbolt's consistent index to the WAL entry with that index. The entries after that
+// one are reapplied on restart.
 func (p *painter) drawReplayMark(r frame.Rect, lines int) {
 	index, w := raft.Index(p.m.DB.ConsistentIndex), &p.window
 	if index == 0 || index > w.last || !p.in.Shows(view.MVCC) {
@@ -220,7 +222,7 @@ func (p *painter) drawSnap() {
 			files = append(files, f)
 		}
 	}
-	// Sort received databases last, so that they stay visible when the list is truncated.
+	// Sort the database files received from a leader last, so that they stay visible when the list is truncated.
 	slices.SortStableFunc(files, func(a, b *disk.File) int {
 		return strings.Count(a.Name, ".db") - strings.Count(b.Name, ".db")
 	})
@@ -234,7 +236,7 @@ func (p *painter) drawSnap() {
 		if f.Synced < f.Written {
 			style = p.c.Dim
 		}
-		p.row(r, i).put(style, view.Shorten(disk.ShortName(f.Name), r.W))
+		p.row(r, i).put(style, view.ShortenKey(disk.ShortName(f.Name), r.W))
 	}
 }
 

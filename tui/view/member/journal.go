@@ -9,7 +9,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// journalSpan is the number of recent events searched for the start of a route. It bounds the cost of a frame.
+// journalSpan is the number of recent events searched for the start of the request or task to highlight. It bounds the
+// time needed to draw a frame.
 const journalSpan = 4096
 
 // journal holds the recent events of one member since its last start, without idle ticks and heartbeats.
@@ -19,7 +20,8 @@ type journal struct {
 	events []*event.Event
 }
 
-// update moves the journal to the input's position. It reads only new events if time has moved forward.
+// update brings the journal up to date with the input's position in the history. If the position has moved forward,
+// update reads only the new events.
 func (j *journal) update(in *view.Input, member raft.ID) {
 	if in.Event == nil {
 		*j = journal{}
@@ -47,7 +49,7 @@ func (j *journal) update(in *view.Input, member raft.ID) {
 	j.last = in.Event(in.Pos)
 }
 
-// routine reports whether e is irrelevant to routes, such as an idle tick or a heartbeat.
+// routine reports whether e is background activity that the journal omits, such as an idle tick or a heartbeat.
 func routine(e *event.Event) bool {
 	switch e.Kind {
 	case event.Tick, event.Handle:

@@ -50,7 +50,8 @@ func groupOf(s *view.Selection) group {
 	return noGroup
 }
 
-// reach is the number of items listed on each side of the selection when a list has unbounded length.
+// reach is the number of items that keyboard navigation loads on each side of the selection in a list of unbounded
+// length.
 const reach = 10
 
 // Key implements [view.View]. The arrow keys move the selection, "a" explains the next step, "o" selects an earlier
@@ -88,7 +89,7 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 	return view.Action{Handled: true, Select: &next}
 }
 
-// command returns the request that a key sends to the member, or "".
+// command returns the command line of the client request that a key press sends to the member, or "".
 func command(key string, in *view.Input, m *state.MemberView, r *route) string {
 	if !m.Up {
 		return ""
@@ -113,8 +114,8 @@ func command(key string, in *view.Input, m *state.MemberView, r *route) string {
 	return ""
 }
 
-// olderRequest selects the request before the one on the route. After the oldest, it selects only the member, so that
-// the view follows the newest request again.
+// olderRequest selects the request that precedes the highlighted one. If the highlighted request is the oldest,
+// olderRequest selects just the member, so that the view follows the newest request again.
 func olderRequest(in *view.Input, m *state.MemberView, r *route) view.Selection {
 	for _, op := range slices.Backward(in.View.Ops) {
 		if op.Via == m.ID && op.Mode() != api.ClientSide && (r.op == nil || op.ID < r.op.ID) {
@@ -150,7 +151,8 @@ func (v *View) move(key string, in *view.Input, m *state.MemberView) view.Select
 	return v.enter(in, m, neighbors[key][g], key)
 }
 
-// enter selects an item in the first non-empty group: the first item for keys, leases and watchers, or else the latest.
+// enter moves the selection into the first of the given groups that has any items. It selects the first item in a group
+// of keys, leases or watchers, and the latest item in any other group.
 func (v *View) enter(in *view.Input, m *state.MemberView, groups []group, key string) view.Selection {
 	for _, g := range groups {
 		items := v.items(g, m, &view.Selection{}, "")
@@ -166,8 +168,8 @@ func (v *View) enter(in *view.Input, m *state.MemberView, groups []group, key st
 	return in.Selection
 }
 
-// items returns the items of a group. For groups of unbounded size it returns only the items near current and those
-// that key can jump to.
+// items returns the selectable items of a group. For a group of unbounded size, it returns only the items near the
+// current selection and the items that the pressed key can jump to.
 func (v *View) items(g group, m *state.MemberView, current *view.Selection, key string) (items []view.Selection) {
 	switch g {
 	case entries:

@@ -2,13 +2,13 @@ package member
 
 import "etcdscope/tui/frame"
 
-// listRows is the height of the list of steps: a title and the longest route.
+// listRows is the height of the list of steps: one row for the title and one for each step of the longest route.
 const listRows = 15
 
 // minWidth is the width below which only the header is drawn.
 const minWidth = 30
 
-// middleBoxes are the boxes between the two columns. Narrow layouts leave them out.
+// middleBoxes lists the boxes between the diagram's left and right columns. Narrow layouts omit these boxes.
 var middleBoxes = [...]part{boxApply, boxLessor, boxSnap}
 
 // layout holds the positions of the diagram's parts. It depends only on the view's size, so parts do not move when the
@@ -29,7 +29,7 @@ type layout struct {
 	flat    bool // whether boxes are drawn without a bottom border
 }
 
-// heights holds the number of rows of each band, from top to bottom.
+// heights holds the number of rows of each horizontal band of the diagram, from top to bottom.
 type heights struct{ strip, lane, api, gap, raft, cache, file, caption int }
 
 func (h *heights) total() int {
@@ -37,7 +37,8 @@ func (h *heights) total() int {
 	return header + h.strip + h.lane + h.api + 2*h.gap + h.raft + h.cache + divider + h.file + h.caption
 }
 
-// bands divides the height among the bands. Rows beyond the minimum are assigned in a fixed order of priority.
+// bands divides the height among the diagram's horizontal bands. Each band gets its minimum height, and any remaining
+// rows are assigned in a fixed order of priority.
 func bands(width, height int) (h heights, flat bool) {
 	h = heights{api: 3, gap: 1, raft: 5, cache: 3, file: 3}
 	if width < 76 {
@@ -158,8 +159,8 @@ func (l *layout) cellLines(p part) int {
 	return 1
 }
 
-// columns returns the number of entries that fit side by side, and the width of each excluding the gap. If long is set
-// and the width allows, it uses fewer and wider columns.
+// columns returns the number of log entries that fit side by side, and the width of each entry excluding the gap. If
+// long is true and the width allows, the entries get fewer and wider columns.
 func (l *layout) columns(long bool) (n, width int) {
 	room := l.inside(boxRaft).W
 	if l.boxes[boxRaft].W-room > 2 {

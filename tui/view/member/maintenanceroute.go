@@ -60,8 +60,8 @@ func (r *router) sendSnapshot(peer raft.ID, index raft.Index) bool {
 	return true
 }
 
-// installSnapshot builds the route of the leader's snapshot at index. flying is the MsgSnap while it is in flight, and
-// nil afterward.
+// installSnapshot builds the steps by which a follower receives and installs the leader's snapshot at the given index.
+// flying is the MsgSnap message while it is in flight, and nil after it has arrived.
 func (r *router) installSnapshot(index raft.Index, flying *transport.Message) bool {
 	m := r.m
 	r.title, r.index, r.peer = r.in.T("view.member.route.install"), index, m.Raft.Lead
@@ -95,7 +95,7 @@ func (r *router) installSnapshot(index raft.Index, flying *transport.Message) bo
 	return true
 }
 
-// saveSnapshot builds the route of the snapshot that the member began to save in e.
+// saveSnapshot builds the steps by which the member saves a snapshot. e is the event in which saving began.
 func (r *router) saveSnapshot(e *event.Event) bool {
 	index := e.Snapshot().Index
 	if index == 0 {
@@ -111,7 +111,7 @@ func (r *router) saveSnapshot(e *event.Event) bool {
 	return true
 }
 
-// recovery builds the route of a restart.
+// recovery builds the steps by which a restarted member recovers its state from disk.
 func (r *router) recovery() bool {
 	m, rec := r.m, r.m.Recovery
 	r.title, r.start = r.in.T("view.member.route.restart"), rec.At
@@ -132,7 +132,7 @@ func (r *router) recovery() bool {
 	return true
 }
 
-// vote builds the route of a vote, which must be persisted before it is sent.
+// vote builds the steps by which the member casts a vote. The vote must be persisted before the response is sent.
 func (r *router) vote(e *event.Event, t *raft.TraceEvent) bool {
 	r.title, r.start = r.in.T("view.member.route.vote", "n", i18n.Number(t.Term)), e.At
 	first, last, message := "grant-vote", "send-vote", raft.MsgVoteResp

@@ -24,7 +24,8 @@ type View struct {
 	tour    tour
 }
 
-// tour records the step that the user chose to have explained. It is valid until the time or the selection changes.
+// tour records which step of the highlighted route the user chose to have explained. The choice expires when the time
+// or the selection changes.
 type tour struct {
 	now       clock.Time
 	pos       uint64
@@ -40,7 +41,7 @@ func New() *View { return &View{} }
 // Name returns "member".
 func (*View) Name() string { return "member" }
 
-// follow brings the caches up to date for m and returns the route to show.
+// follow updates the view's caches for the member m and returns the route (request or task) to highlight.
 func (v *View) follow(in *view.Input, m *state.MemberView) *route {
 	v.journal.update(in, m.ID)
 	v.wal.update(m)

@@ -44,7 +44,7 @@ func inputOf(r *viewtest.Run, member raft.ID) *view.Input {
 
 func TestPictureIsTrue(t *testing.T) {
 	v, frames := New(), 0
-	viewtest.Random(t, effort.Pick(3, 12, 100), func(t *testing.T, in *view.Input, w, h int) {
+	viewtest.RunRandom(t, effort.Pick(3, 12, 100), func(t *testing.T, in *view.Input, w, h int) {
 		frames++
 		in.Selection.Member = raft.ID(1 + frames/16%len(in.View.Members))
 		in.Paused = frames%2 == 0

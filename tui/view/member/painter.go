@@ -100,7 +100,7 @@ func plus(n int64) string {
 	return "+" + i18n.Number(n)
 }
 
-// hue returns the color of a part.
+// hue returns the color of a box or arrow of the diagram.
 func (p *painter) hue(of part) theme.Hue {
 	switch of {
 	case boxRaft, pipePropose, pipePeers:
@@ -117,8 +117,9 @@ func (p *painter) hue(of part) theme.Hue {
 	return p.c.Neutral
 }
 
-// box draws the border of a box and returns its content area. The title consists of layer and name, with note to its
-// right if it fits. count is the number of omitted items and is always shown.
+// box draws the border of one box of the diagram and returns the box's content area. The title consists of layer and
+// name, followed by note if there is space. count is the number of items that did not fit in the box and is always
+// shown.
 func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
 	r, hue := p.boxes[of], p.hue(of)
 	if r.W < 6 || r.H < 2 {
@@ -147,7 +148,8 @@ func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
 	if full := " " + layer + " "; layer != "" && frame.Width(full+name)+1 <= title.room() {
 		title.put(hue.Text.With(frame.Bold), full).put(p.c.Text, name+" ")
 	} else {
-		title.put(hue.Text.With(frame.Bold), fitting(title.room(), " "+name+" ", name, view.Clip(name, title.room())))
+		title.put(hue.Text.With(frame.Bold),
+			fitting(title.room(), " "+name+" ", name, view.ShortenValue(name, title.room())))
 	}
 	if width := frame.Width(note) + 2; note != "" && width < title.room() {
 		p.f.Text(end-width, r.Y, p.c.Dim, " "+note+" ")
@@ -156,8 +158,8 @@ func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
 	return p.inside(of)
 }
 
-// collapse draws an empty box as a single dim line at the end of its pipe, or omits it in projector mode. It reports
-// whether the box was collapsed; boxes on the route never are.
+// collapse draws an empty box as a single dim line at the end of the arrow that leads to the box, or omits the box in
+// projector mode. It reports whether the box was collapsed. A box on the highlighted route is never collapsed.
 func (p *painter) collapse(of part, name string) bool {
 	r := p.boxes[of]
 	if p.route.at(of) != nil || r.W < 6 || r.H < 2 {
@@ -176,7 +178,7 @@ func (p *painter) collapse(of part, name string) bool {
 	return true
 }
 
-// boxStep labels the bottom border of a box with the step that takes place in that box.
+// boxStep writes, on the bottom border of a box, the label of the request's step that takes place in that box.
 func (p *painter) boxStep(of part) {
 	var shown *step
 	for i := range p.route.steps {
@@ -194,16 +196,17 @@ func (p *painter) boxStep(of part) {
 	}
 }
 
-// selectable registers r as the area of s on the current member, and highlights r if s is selected.
+// selectable makes the area r clickable as the object s of the displayed member, and highlights r if s is selected.
 func (p *painter) selectable(r frame.Rect, s view.Selection) {
 	s.Member = p.m.ID
-	if !r.Empty() && p.in.Selectable(p.f, r, s) {
+	if !r.Empty() && p.in.AddTarget(p.f, r, s) {
 		p.f.Tint(r, p.c.Motion.Soft.With(frame.Bold|frame.Underline))
 	}
 }
 
-// emphasis returns the style of an item in a box. The item that the route tracks is solid once the route reaches the
-// box, and uses the Motion hue while that step is active.
+// emphasis returns the style of an item, such as a log entry or key, in a box. onRoute tells whether the item belongs
+// to the highlighted request. Such an item is drawn solid once the request has reached the box, and in the Motion hue
+// while the box's step is active.
 func (p *painter) emphasis(hue theme.Hue, box part, onRoute bool) frame.Style {
 	if !onRoute || p.route.statusAt(box) < done {
 		return hue.Soft

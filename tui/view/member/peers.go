@@ -27,8 +27,9 @@ func (p *painter) peers() []raft.ID {
 // barText returns the width of the text before a bar, such as "n2 match 12".
 func barText(log *raft.View) int { return len("n1 stable ") + len(i18n.Number(log.Last)) }
 
-// drawPeers draws a row for each member, with a bar up to its match index and a pipe to it. If not all rows fit, the
-// route's peer or else the leader is always included.
+// drawPeers draws a row for each member of the cluster, with a bar that extends to the member's match index and an
+// arrow for the link to that member. If not all rows fit, the peer involved in the highlighted route, or else the
+// leader, is always included.
 func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 	if r.Empty() {
 		return
@@ -59,8 +60,8 @@ func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 	}
 }
 
-// drawPeerSteps labels the steps that use the peer pipes, from row y upward. If not all labels fit, it labels only the
-// step that determines the style of the pipes.
+// drawPeerSteps draws the labels of the steps that exchange messages with peers, from row y upward. If not all labels
+// fit, it labels only the step that determines the style of the arrows to the peers.
 func (p *painter) drawPeerSteps(y int) {
 	var steps []*step
 	for i := range p.route.steps {
@@ -105,7 +106,7 @@ func (p *painter) drawPeer(w *rowWriter, id raft.ID) {
 	}
 }
 
-// drawBar writes an index and extends a bar to its column.
+// drawBar writes a log index and draws a bar that extends to the screen column of that index.
 func (p *painter) drawBar(w *rowWriter, name string, index raft.Index, style frame.Style) {
 	from := w.x - len("n1 ") + barText(p.log()) + 1
 	p.field(w, name, p.c.Text, i18n.Number(index))
@@ -120,7 +121,7 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 	far, near := point{p.bounds.X + p.peerIndent(), y}, point{p.boxes[boxRaft].X - 1, y}
 	style := p.c.Dim
 	if peer := p.in.View.Member(uint64(id)); peer != nil {
-		_, hue := p.in.Role(peer)
+		_, hue := p.in.RoleLabel(peer)
 		style = hue.Text.With(frame.Bold)
 	}
 	p.f.Text(far.x-3, y, style, api.MemberName(id))
@@ -151,8 +152,8 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 	p.selectable(r, view.Selection{Kind: view.Message, Message: msg.ID, Event: msg.SendEvent})
 }
 
-// peerStatus returns the status of the pipe to one peer. The replicate step applies to all peers; other steps apply
-// only to the route's peer, if it has one.
+// peerStatus returns the status that determines the style of the arrow to one peer. The replication step affects the
+// arrows to all peers; any other step affects only the arrow to the peer that the route involves, if any.
 func (p *painter) peerStatus(id raft.ID) status {
 	s, only := p.route.at(pipePeers), p.route.peer
 	if !p.m.IsLeader() {

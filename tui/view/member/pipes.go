@@ -17,7 +17,8 @@ var dashed = frame.Border{
 	Horizontal: '╌', Vertical: '╎', TopLeft: '╭', TopRight: '╮', BottomLeft: '╰', BottomRight: '╯',
 }
 
-// stroke returns the style of a pipe: thin if it is not on the route, dashed if it is pending, and heavy once reached.
+// stroke returns the line style of an arrow between boxes: thin if the arrow is not on the highlighted route, dashed if
+// its step is pending, and heavy once its step has begun.
 func (p *painter) stroke(of part, s status) (frame.Style, frame.Border) {
 	switch s {
 	case ahead:
@@ -58,7 +59,8 @@ func (p *painter) line(st frame.Style, b frame.Border, points ...point) {
 	}
 }
 
-// pipe draws a pipe with the given status through the points, with an arrowhead at the last.
+// pipe draws an arrow through the given points, styled according to the given status, with the arrowhead at the last
+// point.
 func (p *painter) pipe(of part, s status, head rune, points ...point) {
 	st, b := p.stroke(of, s)
 	p.line(st, b, points...)
@@ -66,10 +68,12 @@ func (p *painter) pipe(of part, s status, head rune, points ...point) {
 	p.f.Rune(end.x, end.y, st, head)
 }
 
-// unlit reports whether a pipe is omitted. Projector mode shows only the pipes on the route.
+// unlit reports whether an arrow between boxes is omitted. Projector mode shows only the arrows on the highlighted
+// route.
 func (p *painter) unlit(of part) bool { return p.in.Projector && p.route.at(of) == nil }
 
-// pipeLabel labels a pipe with its step, or else with name, right-aligned between the columns begin and end.
+// pipeLabel writes the label of an arrow in row y, right-aligned between the columns begin and end. If a step of the
+// highlighted route uses the arrow, the label is that step's letter and name; otherwise the label is name.
 func (p *painter) pipeLabel(of part, name string, begin, end, y int) {
 	s := p.route.at(of)
 	if s == nil {
@@ -84,7 +88,7 @@ func (p *painter) pipeLabel(of part, name string, begin, end, y int) {
 	}
 }
 
-// vertical draws the pipe between a box and the one below it, from row top to row bottom.
+// vertical draws the arrow between a box and the box below it, from row top to row bottom.
 func (p *painter) vertical(of part, name string, box frame.Rect, top, bottom int, up bool) {
 	if bottom < top || !p.in.Shows(of.layer()) || p.unlit(of) {
 		return
@@ -98,7 +102,8 @@ func (p *painter) vertical(of part, name string, box frame.Rect, top, bottom int
 	p.pipeLabel(of, name, box.X, x, top)
 }
 
-// drawVerticals draws the pipes within the two columns, and the line that separates memory from disk.
+// drawVerticals draws the vertical arrows in the diagram's left and right columns, and the line that separates memory
+// from disk.
 func (p *painter) drawVerticals() {
 	in, b := p.in, &p.boxes
 	between := func(of part, name string, upper, lower part, up bool) {
@@ -135,7 +140,7 @@ func (p *painter) drawDivider() {
 	p.f.Text(from+(to-from-frame.Width(text)+1)/2, p.divider, p.c.Text.With(frame.Bold), text)
 }
 
-// drawCrossings draws the pipes between the two columns.
+// drawCrossings draws the arrows between the diagram's left and right columns.
 func (p *painter) drawCrossings() {
 	raft, apply, index := p.boxes[boxRaft], p.boxes[boxApply], p.boxes[boxIndex]
 	y := raft.Y + 1
@@ -162,7 +167,7 @@ func (p *painter) drawCrossings() {
 	}
 }
 
-// reached returns the given part if the route has reached it, and noPart otherwise.
+// reached returns the given box or arrow if the highlighted request has reached it, and noPart otherwise.
 func (p *painter) reached(of part) part {
 	if p.route.statusAt(of) > ahead {
 		return of
@@ -170,7 +175,7 @@ func (p *painter) reached(of part) part {
 	return noPart
 }
 
-// horizontal draws a short left-to-right pipe with its step letter below it.
+// horizontal draws a short left-to-right arrow and, below the arrow, the letter of the step that uses it.
 func (p *painter) horizontal(of part, from, to, y int) {
 	if !p.in.Shows(of.layer()) {
 		return
@@ -181,7 +186,7 @@ func (p *painter) horizontal(of part, from, to, y int) {
 	}
 }
 
-// drawResult draws the pipes from the apply loop up to the API layer and down to the lessor.
+// drawResult draws the arrows from the apply loop up to the API layer and down to the lessor.
 func (p *painter) drawResult() {
 	api, apply := p.inside(boxAPI), p.boxes[boxApply]
 	x, y := apply.X+apply.W*2/3, api.Bottom()-1
@@ -201,7 +206,7 @@ func (p *painter) drawResult() {
 	}
 }
 
-// drawRange draws the pipe by which reads bypass Raft and the WAL.
+// drawRange draws the arrow from the API layer to treeIndex, by which reads bypass Raft and the WAL.
 func (p *painter) drawRange() {
 	api, index := p.boxes[boxAPI], p.boxes[boxIndex]
 	x, y, end := index.X-2, api.Y+1, index.Y+1
@@ -220,7 +225,7 @@ func (p *painter) drawRange() {
 	p.pipeLabel(pipeRange, p.in.T("view.member.step.range"), api.Right()+1, x-1, api.Y)
 }
 
-// drawClient draws the client of the route and its two pipes.
+// drawClient draws the client that sent the highlighted request, with the arrows for the request and the response.
 func (p *painter) drawClient() {
 	if p.left == 0 {
 		return
@@ -275,13 +280,13 @@ func (p *painter) clientPipe(of part, from, to point, labelRow int) {
 	}
 }
 
-// responseText summarizes the response to the route's request.
+// responseText returns a short description of the response to the highlighted request.
 func (p *painter) responseText() string {
 	switch r := p.route; {
 	case r.err != "":
 		return p.in.T("view.member.step.error")
 	case r.at(pipeRange) != nil && r.revision != 0 && p.m.LastRead.Op == r.op.ID && len(p.m.LastRead.KVs) == 1:
-		return view.Clip(p.m.LastRead.KVs[0].Value, 10)
+		return view.ShortenValue(p.m.LastRead.KVs[0].Value, 10)
 	case r.at(pipeMVCC) != nil && r.revision != 0:
 		return "OK rev " + i18n.Number(r.revision)
 	case r.op != nil && r.op.State == api.OpDone, r.statusAt(pipeApply) >= done:
@@ -290,14 +295,14 @@ func (p *painter) responseText() string {
 	return "●"
 }
 
-// drawDelivery draws the pipe from the watchers to a watching client, above the boxes.
+// drawDelivery draws the arrow that carries watch events from the watchers to a client. The arrow runs above the boxes.
 func (p *painter) drawDelivery() {
 	if p.lane < 0 || !p.in.Shows(view.Watch) || p.route.watch == nil {
 		return
 	}
 	op, box := p.route.watch, p.boxes[boxWatch]
 	w := &rowWriter{p.f, p.bounds.X + min(p.left/7, 3), p.lane, p.bounds.X + p.left}
-	w.put(p.c.Watch.Text.With(frame.Bold), view.Clip(p.in.ClientName(op.Client()), 6)).gap(1)
+	w.put(p.c.Watch.Text.With(frame.Bold), view.ShortenValue(p.in.ClientName(op.Client()), 6)).gap(1)
 	from, to := point{box.X - 2, p.lane}, point{w.x, p.lane}
 	corner := point{box.Right() - 3, p.lane}
 	p.pipe(pipeDeliver, p.route.statusAt(pipeDeliver), '◀', corner, to)
@@ -306,7 +311,7 @@ func (p *painter) drawDelivery() {
 	p.pipeLabel(pipeDeliver, "", from.x, corner.x-1, p.lane)
 	text := "●"
 	if p.route.revision != 0 {
-		text = view.Shorten(p.route.key, 24) + " rev " + i18n.Number(p.route.revision)
+		text = view.ShortenKey(p.route.key, 24) + " rev " + i18n.Number(p.route.revision)
 	}
 	switch c, s := clientMessage(p.in.View, p.m.ID, op, true), p.route.at(pipeDeliver); {
 	case s == nil || s.status == ahead:
@@ -328,7 +333,7 @@ func (p *painter) fraction(sent, arrives clock.Time) float64 {
 	return min(max(float64(p.in.Now-sent)/float64(arrives-sent), 0), 1)
 }
 
-// chip draws a message label on the horizontal pipe between from and to, and returns the label's area.
+// chip draws a message's label on the horizontal arrow between the columns from and to, and returns the label's area.
 func (p *painter) chip(from, to point, fraction float64, st frame.Style, text string) frame.Rect {
 	left, room := min(from.x, to.x)+1, max(from.x, to.x)-min(from.x, to.x)-1
 	text = fitting(room, " "+text+" ", text, "●")

@@ -65,12 +65,12 @@ func (p *painter) selectedIndex() raft.Index {
 	return 0
 }
 
-// cell returns the rectangle for index i, starting at row y.
+// cell returns the screen rectangle, starting at row y, of the log entry at index i.
 func (w *window) cell(i raft.Index, y, lines int) frame.Rect {
 	return frame.Rect{X: w.x + int(i-w.first)*(w.width+1), Y: y, W: w.width, H: lines}
 }
 
-// edge returns the column just after index i, clamped to the window.
+// edge returns the screen column just after the log entry at index i, clamped to the displayed range of indexes.
 func (w *window) edge(i raft.Index) int {
 	return w.x + int(min(max(i+1, w.first), w.last+1)-w.first)*(w.width+1) - 1
 }
@@ -106,17 +106,17 @@ func cellLabel(e *raft.Entry, width, lines int) []string {
 	info := logentry.Decode(e)
 	switch first, rest, _ := strings.Cut(label, " "); {
 	case info.Kind == logentry.Put && lines > 1:
-		return []string{view.Shorten(string(info.Key), width), "=" + view.Clip(info.Value, width-1)}
+		return []string{view.ShortenKey(string(info.Key), width), "=" + view.ShortenValue(info.Value, width-1)}
 	case info.Kind == logentry.Put:
-		return []string{view.Shorten(string(info.Key), width)}
+		return []string{view.ShortenKey(string(info.Key), width)}
 	case info.Kind == logentry.Delete && lines > 1:
-		return []string{view.Clip(first, width), view.Shorten(rest, width)}
+		return []string{view.ShortenValue(first, width), view.ShortenKey(rest, width)}
 	case info.Kind == logentry.Compact && lines > 1:
-		return []string{view.Clip(first, width), fitting(width, rest)}
+		return []string{view.ShortenValue(first, width), fitting(width, rest)}
 	case info.Kind == logentry.Compact:
-		return []string{view.Clip(first, width)}
+		return []string{view.ShortenValue(first, width)}
 	case lines > 1 && rest != "":
-		return []string{view.Clip(first, width), view.Clip(rest, width)}
+		return []string{view.ShortenValue(first, width), view.ShortenValue(rest, width)}
 	}
 	return []string{view.EntryLabel(e, width)}
 }
@@ -176,7 +176,8 @@ func (p *painter) drawRaft() {
 	p.drawCommit(r)
 }
 
-// raftRows divides the rows of the Raft box among the entries, their stages and the members' bars.
+// raftRows divides the height of the Raft box. It returns the number of rows for the log entries, for the brackets that
+// mark entries as unstable, stable, committed or applied, and for the members' match index bars.
 func (p *painter) raftRows(members int) (entries, stages, bars int) {
 	rows := p.inside(boxRaft).H
 	entries = min(max(rows-members-1, 1), 3)
@@ -198,7 +199,7 @@ func (p *painter) drawEntry(r frame.Rect, i raft.Index) {
 	if !ok {
 		p.row(r, 0).put(p.c.Dim, i18n.Number(i))
 		if i+1 == log.First {
-			p.row(r, 1).put(p.c.Dim, view.Clip(p.in.T("view.member.in-snapshot"), r.W))
+			p.row(r, 1).put(p.c.Dim, view.ShortenValue(p.in.T("view.member.in-snapshot"), r.W))
 		}
 		return
 	}
@@ -230,7 +231,7 @@ func (p *painter) drawStages(y int) {
 		from, to := w.cell(first, y, 1).X, w.edge(last)
 		name := fitting(to-from-2, " "+names[s]+" ")
 		if name == "" {
-			name = view.Clip(names[s], to-from)
+			name = view.ShortenValue(names[s], to-from)
 		} else {
 			p.line(styles[s], frame.Rounded, point{from, y}, point{to - 1, y})
 			p.f.Rune(from, y, styles[s], '╰')
@@ -241,7 +242,8 @@ func (p *painter) drawStages(y int) {
 	}
 }
 
-// drawCommit draws the commit index as a line across the bars in r, and labels it on the border below.
+// drawCommit marks the commit index with a vertical line across the match index bars in r, and labels the line on the
+// border below.
 func (p *painter) drawCommit(r frame.Rect) {
 	log, w, box := p.log(), &p.window, p.boxes[boxRaft]
 	if p.flat || log.Last == 0 {

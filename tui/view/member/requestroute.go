@@ -47,7 +47,7 @@ func (r *router) request(op *api.Op) bool {
 	return true
 }
 
-// respond adds the last step of a request.
+// respond adds the last step of a request, in which the member sends the response to the client.
 func (r *router) respond() {
 	op := r.op
 	if op.State == api.OpFailed || op.State == api.OpUnknown {
@@ -144,7 +144,8 @@ func (r *router) readIndex(arrived, isServed bool, arrival, served *event.Event)
 	r.add("wait", pipeResult, boxApply, progress(confirmed, isServed)).when(served).instant = true
 }
 
-// lookup adds the steps that look up the value. Until the read is served, they reflect the value's current location.
+// lookup adds the steps in which a read looks up its key. Until the read has been served, these steps are based on
+// where the value is currently stored.
 func (r *router) lookup(get *api.Get, isServed bool, served *event.Event) {
 	r.addInstant("range", pipeRange, boxIndex, isServed, served)
 	if get == nil || get.Options.CountOnly || get.Options.KeysOnly {

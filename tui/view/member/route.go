@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// part is a box or a pipe of the diagram.
+// part identifies an element of the diagram: a box, or a pipe (an arrow between boxes).
 type part uint8
 
 const (
@@ -62,7 +62,8 @@ func (p part) layer() view.Layers {
 	return 0
 }
 
-// status is the progress of a step. If several steps share a part, the greatest status determines its style.
+// status is the progress of a step. If several steps use the same box or arrow, that element is styled according to the
+// greatest of their statuses.
 type status uint8
 
 const (
@@ -84,7 +85,7 @@ func progress(begun, finished bool) status {
 	return ahead
 }
 
-// step is one stage of a route.
+// step is one stage of a request or task inside a member, such as the WAL write or the apply.
 type step struct {
 	name      string // suffix of the catalog keys "view.member.step.NAME" and "view.member.about.NAME"
 	pipe, box part   // highlighted parts; the letter is drawn at pipe, or at box if pipe is noPart
@@ -97,7 +98,7 @@ type step struct {
 	letter    rune
 }
 
-// when records the event that finished the step, which may be nil.
+// when records e as the event that finished the step. e may be nil.
 func (s *step) when(e *event.Event) *step {
 	if e != nil && (s.status == done || s.status == failed) {
 		s.at, s.event = e.At, e.ID
@@ -137,13 +138,14 @@ func (r *route) addInstant(name string, pipe, box part, happened bool, e *event.
 	return s
 }
 
-// fail marks the last step as failed, renames it and records the error.
+// fail marks the route's last step as failed, gives that step a new name and records the error.
 func (r *route) fail(name, err string) {
 	s := &r.steps[len(r.steps)-1]
 	s.name, s.status, r.err = name, failed, err
 }
 
-// finish removes the steps in hidden layers, assigns the letters and animates the instant steps.
+// finish completes the route for drawing: it removes the steps in hidden layers, labels the remaining steps with
+// letters, and animates the steps that take no virtual time.
 func (r *route) finish(in *view.Input) {
 	r.steps = slices.DeleteFunc(r.steps, func(s step) bool { return !in.Shows(s.pipe.layer() | s.box.layer()) })
 	for i := range r.steps {
@@ -156,7 +158,8 @@ func (r *route) finish(in *view.Input) {
 	}
 }
 
-// showLatest marks all instant steps of the current event as active. It replaces the animation in still frames.
+// showLatest marks as active every step that happened in the current event and took no virtual time. Still frames use
+// showLatest instead of animating such steps one after another.
 func (r *route) showLatest(in *view.Input) {
 	for i := range r.steps {
 		s := &r.steps[i]
@@ -166,8 +169,8 @@ func (r *route) showLatest(in *view.Input) {
 	}
 }
 
-// highlightDuration returns the minimum virtual time for which an instant step is shown as active, which is a tenth of
-// the maximum network latency.
+// highlightDuration returns how long a step that takes no virtual time is nevertheless shown as active: a tenth of the
+// maximum network latency.
 func highlightDuration(in *view.Input) clock.Time { return max(in.View.Config.Timing.LinkMax/10, 1) }
 
 // animateSteps highlights simultaneous steps one after another. Only the highlight is delayed; the boxes always show
@@ -194,8 +197,8 @@ func (r *route) animateSteps(now, short clock.Time) {
 	}
 }
 
-// current returns the step that the caption explains: the one that the user chose, or else the first that is active,
-// or else the first that failed. It returns nil if there is none.
+// current returns the step to explain in the caption: the step that the user chose, or else the first active step, or
+// else the first failed step. It returns nil if there is no such step.
 func (r *route) current() *step {
 	if r.chosen != nil {
 		return r.chosen
@@ -209,7 +212,7 @@ func (r *route) current() *step {
 	return found
 }
 
-// at returns the step that determines the style of p, or nil if p is not on the route.
+// at returns the step that determines the style of the box or arrow p, or nil if no step of the route uses p.
 func (r *route) at(p part) *step {
 	var found *step
 	for i := range r.steps {
@@ -224,7 +227,7 @@ func (r *route) at(p part) *step {
 	return found
 }
 
-// statusAt returns the status of the step at p.
+// statusAt returns the status of the step that uses the box or arrow p.
 func (r *route) statusAt(p part) status {
 	if s := r.at(p); s != nil && !r.lossReport {
 		return s.status

@@ -15,7 +15,8 @@ import (
 	"etcdscope/watch"
 )
 
-// drawAPI draws the gRPC layer: the route's request, the admission checks and what the request is waiting for.
+// drawAPI draws the box of the gRPC layer: the highlighted request, the admission checks, and what the request is
+// waiting for.
 func (p *painter) drawAPI() {
 	m, note := p.m, ""
 	if m.PendingRequests > 0 {
@@ -38,7 +39,7 @@ func (p *painter) drawAPI() {
 	w := p.row(r, row+1)
 	switch {
 	case p.route.err != "":
-		w.put(p.c.Fault.Text, view.Clip(shortError(p.route.err), w.room()))
+		w.put(p.c.Fault.Text, view.ShortenValue(shortError(p.route.err), w.room()))
 	case p.route.at(pipeResult) != nil && p.route.index != 0:
 		p.field(w, "read index", p.c.Text, i18n.Number(p.route.index))
 	case p.route.op != nil && p.route.index > m.Raft.Applied && p.route.op.State == api.OpPending:
@@ -108,7 +109,8 @@ func (l *leaseList) update(m *state.MemberView, now clock.Time) {
 	}
 }
 
-// scroll returns the index of the first of n visible items out of total, such that item focus is visible.
+// scroll returns the index of the first item to show when only n of total items fit, chosen so that the item at index
+// focus is visible.
 func scroll(total, n, focus int) int { return max(0, min(focus-n+1, total-n)) }
 
 // drawLessor lists the leases in order of expiry. Leases count down only on the leader.
@@ -136,7 +138,7 @@ func (p *painter) drawLessor() {
 		if len(l.Keys) > 0 {
 			name = l.Keys[0]
 		}
-		w.put(p.c.Text, view.Shorten(name, w.room()-len(ttl)-1))
+		w.put(p.c.Text, view.ShortenKey(name, w.room()-len(ttl)-1))
 		w.gap(max(0, w.room()-len(ttl))).put(style, ttl)
 		p.selectable(frame.Rect{X: r.X, Y: w.y, W: r.W, H: 1}, view.Selection{Kind: view.Lease, Lease: int64(l.ID)})
 	}
@@ -180,7 +182,7 @@ func (p *painter) drawWatchers() {
 		}
 		key, room := watchedKeys(x), w.room()-len(group+position)-min(len(position), 1)-1
 		onRoute := p.route.watch != nil && x.Request == uint64(p.route.watch.ID)
-		w.put(hue, group).gap(1).put(p.emphasis(p.c.Watch, boxWatch, onRoute), view.Shorten(key, room))
+		w.put(hue, group).gap(1).put(p.emphasis(p.c.Watch, boxWatch, onRoute), view.ShortenKey(key, room))
 		w.gap(max(0, w.room()-len(position))).put(p.c.Dim, position)
 		p.selectable(frame.Rect{X: r.X, Y: w.y, W: r.W, H: 1}, view.Selection{Kind: view.Watcher, Op: api.OpID(x.Request)})
 	}

@@ -16,7 +16,7 @@ func stepName(in *view.Input, s *step) string {
 	return in.T("view.member.step."+s.name, "n", i18n.Number(s.number))
 }
 
-// explanation returns a sentence about s, or about the route as a whole if s is nil.
+// explanation returns a sentence that explains the step s or, if s is nil, the highlighted route as a whole.
 func explanation(in *view.Input, r *route, s *step) string {
 	switch {
 	case r.lossReport:
@@ -26,7 +26,7 @@ func explanation(in *view.Input, r *route, s *step) string {
 	case s == nil && r.at(pipeBatch) != nil && r.at(pipeBatch).name == "batch" && r.at(pipeBatch).status == ahead:
 		return in.T("view.member.batch-pending")
 	case s == nil && r.err != "":
-		return view.Clip(r.err, 200)
+		return view.ShortenValue(r.err, 200)
 	case s == nil:
 		return ""
 	}
@@ -42,10 +42,11 @@ func explanation(in *view.Input, r *route, s *step) string {
 		revision = i18n.Number(r.revision)
 	}
 	return in.T("view.member.about."+s.name, "index", index, "rev", revision,
-		"peer", peer, "n", i18n.Number(s.number), "err", view.Clip(r.err, 200))
+		"peer", peer, "n", i18n.Number(s.number), "err", view.ShortenValue(r.err, 200))
 }
 
-// badge draws the letter of a step. Steps use letters to avoid confusion with indexes and revisions.
+// badge draws the letter that labels a step. Steps are labeled with letters because numbers could be mistaken for log
+// indexes or revisions.
 func (p *painter) badge(w *rowWriter, s *step, padded bool) {
 	style := frame.Style{FG: p.c.Dim.FG, BG: p.c.Neutral.Soft.BG}
 	switch s.status {
@@ -82,7 +83,8 @@ func (p *painter) nameStyle(s *step) frame.Style {
 	return p.c.Dim
 }
 
-// stepLabel writes the badge of a step and, if it fits, its name. On a border the name needs a space after it.
+// stepLabel writes a step's letter and, if there is space, the step's name. A name written on a border is followed by a
+// space.
 func (p *painter) stepLabel(w *rowWriter, s *step, onBorder bool) {
 	name := " " + stepName(p.in, s)
 	if onBorder {
@@ -95,7 +97,7 @@ func (p *painter) stepLabel(w *rowWriter, s *step, onBorder bool) {
 // drawHeader draws the member's name and role and the route's title. If there is no room for the step list, it also
 // draws a one-row summary of the steps.
 func (p *painter) drawHeader() {
-	role, hue := p.in.Role(p.m)
+	role, hue := p.in.RoleLabel(p.m)
 	w := p.row(p.header, 0)
 	if p.boxes[boxApply].Empty() && p.header.W >= minWidth {
 		omitted := p.in.T("view.member.omitted", "n", i18n.Number(len(middleBoxes)))
@@ -104,7 +106,7 @@ func (p *painter) drawHeader() {
 	}
 	w.put(hue.Solid, " "+api.MemberName(p.m.ID)+" ")
 	name := frame.Rect{X: p.header.X, Y: w.y, W: w.x - p.header.X, H: 1}
-	p.in.Selectable(p.f, name, view.Selection{Kind: view.Member, Member: p.m.ID})
+	p.in.AddTarget(p.f, name, view.Selection{Kind: view.Member, Member: p.m.ID})
 	w.gap(1).put(hue.Text.With(frame.Bold), role).gap(2)
 	if p.m.Up {
 		p.field(w, p.in.T("view.member.term"), p.c.Text, i18n.Number(p.m.Raft.Term))
@@ -130,7 +132,7 @@ func (p *painter) drawHeader() {
 func (p *painter) drawTitle(w *rowWriter, width int) {
 	r, style, x := p.route, p.c.Strong, w.x
 	width = min(width, w.room())
-	title := view.Clip(r.title, width)
+	title := view.ShortenValue(r.title, width)
 	if r.op != nil {
 		title = view.RequestLabel(&r.op.Request, width)
 	}
@@ -145,7 +147,7 @@ func (p *painter) drawTitle(w *rowWriter, width int) {
 	}
 }
 
-// drawStrip writes the letters of all steps in a row, and the name of the current one.
+// drawStrip draws a one-row summary of the route: the letters of all steps, and the name of the current step.
 func (p *painter) drawStrip(w *rowWriter) {
 	if p.route.lossReport {
 		return

@@ -11,7 +11,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// visibleKeys returns up to n keys of the index: the first n, or the keys around focus if it is not among them.
+// visibleKeys returns up to n keys of treeIndex: the first n keys or, if those do not include the key focus, the keys
+// around focus.
 func visibleKeys(store *mvcc.View, focus string, n int) []mvcc.KeyHistory {
 	keys := store.Keys(n)
 	if len(keys) == 0 || focus <= keys[len(keys)-1].Key {
@@ -42,7 +43,7 @@ func (p *painter) drawIndex() {
 	r := p.box(boxIndex, "MVCC", "treeIndex", "rev "+i18n.Number(store.Revision), plus(int64(store.Len()-len(keys))))
 	width := 4
 	for i := range keys {
-		width = max(width, frame.Width(view.Shorten(keys[i].Key, r.W*3/5)))
+		width = max(width, frame.Width(view.ShortenKey(keys[i].Key, r.W*3/5)))
 	}
 	if head > 0 {
 		p.row(r, 0).put(p.c.Dim, "key").gap(width-2).put(p.c.Dim, fitting(r.W-width-1, "revisions", "revs"))
@@ -93,7 +94,7 @@ func (p *painter) drawKey(w *rowWriter, k *mvcc.KeyHistory, width int) {
 	if onRoute {
 		style = p.c.Strong
 	}
-	name := view.Shorten(k.Key, width)
+	name := view.ShortenKey(k.Key, width)
 	w.put(style, name)
 	p.selectable(frame.Rect{X: x, Y: w.y, W: w.x - x, H: 1}, view.Selection{Kind: view.Key, Key: k.Key})
 	w.gap(width - frame.Width(name) + 1)
@@ -108,7 +109,8 @@ func (p *painter) drawKey(w *rowWriter, k *mvcc.KeyHistory, width int) {
 	}
 }
 
-// focus returns the revision and key of the row that must be visible. The revision is 0 if there is none.
+// focus returns the revision and key of the bbolt row that must stay visible when rows are omitted. The revision is 0
+// if there is no such row.
 func (p *painter) focus() (int64, string) {
 	if s := &p.in.Selection; s.Kind == view.Key && s.Revision != 0 {
 		return s.Revision, s.Key
@@ -231,7 +233,7 @@ func (p *painter) drawRow(r frame.Rect, i int, box part, row *mvcc.Row) {
 	}
 	w.put(chip, cmp.Or(fitting(w.room()-label, mark+"rev "+rev+" "), mark+rev+" ")).gap(1)
 	if row.Delete {
-		w.put(style, view.Shorten(string(row.KV.Key), w.room()-2)).put(p.c.Fault.Text, " †")
+		w.put(style, view.ShortenKey(string(row.KV.Key), w.room()-2)).put(p.c.Fault.Text, " †")
 	} else {
 		w.put(style, view.KeyValue(row.KV.Key, row.KV.Value, w.room()))
 	}

@@ -11,8 +11,9 @@ import (
 	"etcdscope/tui/view"
 )
 
-// router builds the route to show. It derives each step's status from the member's state, and uses the journal to find
-// the most recent activity and the steps' completion times.
+// router builds the route to highlight, which is the sequence of steps of one request or task. It derives each step's
+// status from the member's state, and uses the journal to find the most recent activity and the steps' completion
+// times.
 type router struct {
 	route
 	in      *view.Input
@@ -21,8 +22,8 @@ type router struct {
 	wal     *walState
 }
 
-// build builds the route of the selection, or else of a task that blocks the whole member, or else of the most recent
-// activity.
+// build builds the route to highlight. The route is that of the selected object, or else of a task that blocks the
+// whole member, or else of the member's most recent activity.
 func (r *router) build() {
 	if !r.m.Up {
 		r.stopped()
@@ -71,7 +72,8 @@ func (r *router) arriving() bool {
 	return false
 }
 
-// automatic builds the route of op and reports whether it did. It skips streaming requests and other members' requests.
+// automatic builds the route of op when nothing is selected, and reports whether it built one. Streaming requests and
+// requests sent to other members get no route.
 func (r *router) automatic(op *api.Op) bool {
 	return op != nil && !op.IsStreaming() && op.Via == r.m.ID && r.request(op)
 }
@@ -80,10 +82,10 @@ func (r *router) latest() bool {
 	return r.journal.newest(r.beganIn) != nil || r.m.Recovery != nil && r.journal.restarted() && r.recovery()
 }
 
-// restarted reports whether the journal reaches back to the member's start.
+// restarted reports whether the journal's first event is the one in which the member started.
 func (j *journal) restarted() bool { return len(j.events) > 0 && len(j.events[0].Changes) > 0 }
 
-// beganIn builds the route that began in e, and reports whether there is one.
+// beganIn builds the route of the request or task that began in the event e, and reports whether e began one.
 func (r *router) beganIn(e *event.Event) bool {
 	switch e.Kind {
 	case event.ClientRequest:
@@ -113,7 +115,8 @@ func (r *router) beganIn(e *event.Event) bool {
 	return false
 }
 
-// settled reports whether the entry at i is a new leader's no-op that was applied long enough ago to stop showing it.
+// settled reports whether the entry at index i is a new leader's no-op entry that was applied so long ago that the view
+// should no longer highlight it.
 func (r *router) settled(i raft.Index) bool {
 	e, ok := r.m.Raft.Entry(i)
 	if !ok || len(e.Data) > 0 || e.Type != raft.EntryNormal || i > r.m.Raft.Applied {
@@ -141,7 +144,7 @@ func (r *router) outline() bool {
 	return true
 }
 
-// findOp returns the operation with the given ID, or nil if the view no longer has it.
+// findOp returns the client operation with the given ID, or nil if the cluster's state no longer lists that operation.
 func findOp(v *state.View, id api.OpID) *api.Op {
 	i, ok := slices.BinarySearchFunc(v.Ops, id, func(o *api.Op, id api.OpID) int { return cmp.Compare(o.ID, id) })
 	if !ok {

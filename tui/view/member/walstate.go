@@ -9,7 +9,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// verifiedBytes is the maximum size of a running member's WAL record that is verified on every state change.
+// verifiedBytes is the size of the largest WAL record that is checked for damage while its member is running. The check
+// is repeated on every state change.
 const verifiedBytes = 4 << 10
 
 // record is a WAL record and its durability state.

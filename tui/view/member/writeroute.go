@@ -46,7 +46,8 @@ func (r *router) entry(i raft.Index) bool {
 	return true
 }
 
-// appendOf returns the event in which e entered the log, if the journal has it, and whether the member was the leader.
+// appendOf returns the event in which the member appended the entry e to its log, if the journal still has that event,
+// and reports whether the member was the leader at the time.
 func (r *router) appendOf(e *raft.Entry) (appended *event.Event, leads bool) {
 	appended = r.journal.newest(func(x *event.Event) bool {
 		return slices.ContainsFunc(x.Trace, func(t raft.TraceEvent) bool {
@@ -61,7 +62,7 @@ func (r *router) appendOf(e *raft.Entry) (appended *event.Event, leads bool) {
 	return appended, leads
 }
 
-// write adds the steps of a client's write after the checks.
+// write adds the steps of a client's write that follow the admission checks in the API layer.
 func (r *router) write(arrived bool) {
 	op, log := r.op, &r.m.Raft
 	info := logentry.Info{Kind: entryKinds[op.Kind()], Key: op.Key()}
@@ -109,7 +110,7 @@ func (r *router) proposal(leads, arrived bool, appended *event.Event) {
 	}
 }
 
-// received adds the step in which a follower gets the entry.
+// received adds the step in which a follower receives the log entry from the leader.
 func (r *router) received(happened bool, appended *event.Event) {
 	if r.peer = r.m.Raft.Lead; appended != nil && appended.Msg != nil {
 		r.peer = appended.Msg.From
@@ -123,7 +124,7 @@ func (r *router) singleVoter() bool {
 	return len(conf.Voters) == 1 && len(conf.VotersOutgoing) == 0
 }
 
-// replication adds the steps from the log in memory to the commit.
+// replication adds the steps that persist, replicate and commit an entry after it was appended to the in-memory log.
 func (r *router) replication(leads bool, appended *event.Event) {
 	log, i := &r.m.Raft, r.index
 	inLog := i != 0
@@ -162,7 +163,7 @@ func (r *router) sending(t raft.MessageType) bool {
 	})
 }
 
-// application adds the steps that follow the commit.
+// application adds the steps that apply a committed entry to the state machine.
 func (r *router) application(info logentry.Info) {
 	log, i := &r.m.Raft, r.index
 	applied := i != 0 && i <= log.Applied
@@ -229,7 +230,8 @@ func (r *router) effects(info *logentry.Info, applied bool, e *event.Event) bool
 	return true
 }
 
-// notification adds the steps that take the change to a client, if a synced watcher covers one of the keys.
+// notification adds the steps that deliver a watch event to a client, if a synced watcher watches one of the changed
+// keys.
 func (r *router) notification(keys [][]byte, applied bool, e *event.Event) {
 	for i := range r.m.Watchers {
 		w := &r.m.Watchers[i]

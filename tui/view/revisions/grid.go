@@ -56,10 +56,10 @@ func labelWidth(in *view.Input) int {
 	const sample, least, most = 8, 14, 44
 	m, width := in.Member(), least
 	for _, h := range append(m.Store.Keys(sample), m.Store.KeysBefore(lastKeyBound, sample)...) {
-		width = max(width, frame.Width(view.Shorten(h.Key, most)))
+		width = max(width, frame.Width(view.ShortenKey(h.Key, most)))
 	}
 	for _, change := range m.Store.Recent(sample) {
-		width = max(width, frame.Width(view.Shorten(string(change.KV.Key), most)))
+		width = max(width, frame.Width(view.ShortenKey(string(change.KV.Key), most)))
 	}
 	for i := range min(len(m.Watchers), sample) {
 		width = max(width, frame.Width(watcherLabel(in, &m.Watchers[i], most)))
@@ -70,7 +70,8 @@ func labelWidth(in *view.Input) int {
 // cursorWidth is the space after the last revision, for the cursors of synced watchers.
 const cursorWidth = 3
 
-// x returns the left edge of a revision's column. Its marks are one cell further right.
+// x returns the screen column at which a revision's grid column begins. The revision's symbols are drawn one cell to
+// the right of that position.
 func (g *grid) x(rev int64) int { return g.plot.X + int(rev-g.first)*g.pitch }
 
 // end returns the cell after the last column.
@@ -89,7 +90,8 @@ func (g *grid) mark(x, y int, st frame.Style, r rune) {
 	g.f.Rune(x, y, g.over(x, y, st), r)
 }
 
-// shade restores the background of the selected column between the cells from and to of a row.
+// shade redraws the highlighted background of the selected revision's column in one row, between the screen columns
+// from and to.
 func (g *grid) shade(y, from, to int) {
 	if g.selected != 0 {
 		column := frame.Rect{X: g.x(g.selected), Y: y, W: g.width(g.selected), H: 1}
@@ -105,10 +107,11 @@ func (g *grid) over(x, y int, st frame.Style) frame.Style {
 	return st
 }
 
-// drawAxis draws the two rows of the header, and the columns and lines that run down to the row bottom.
+// drawAxis draws the two header rows with the revision numbers, starting at row top, and the vertical highlights and
+// lines that extend from the header to row bottom.
 func (g *grid) drawAxis(top, bottom int) {
 	f, in, c := g.f, g.in, g.in.Colors()
-	_, role := in.Role(g.member)
+	_, role := in.RoleLabel(g.member)
 	f.Text(g.labels.X, top, role.Solid, " "+api.MemberName(g.member.ID)+" ")
 	label := in.T("view.revisions.revision")
 	if n := g.first - firstRevision; n > 0 && frame.Width(label)+len(i18n.Number(n))+4 < g.labels.W {
@@ -126,7 +129,7 @@ func (g *grid) drawAxis(top, bottom int) {
 			st = c.Dim.With(frame.Strike)
 		}
 		f.Text(cell.X+1, cell.Y, st, i18n.Number(rev))
-		in.Selectable(f, cell, view.Selection{Kind: view.Revision, Member: g.member.ID, Revision: rev})
+		in.AddTarget(f, cell, view.Selection{Kind: view.Revision, Member: g.member.ID, Revision: rev})
 	}
 	now := " " + in.T("view.revisions.now", "rev", i18n.Number(g.store.Revision)) + " "
 	if g.last < g.store.Revision {
@@ -148,7 +151,8 @@ func (g *grid) line(x, top, bottom int, st frame.Style) {
 	}
 }
 
-// drawCompaction draws a line before the oldest readable revision. The line's label ends before column right.
+// drawCompaction marks the compaction revision with a vertical line before the oldest readable revision. The line's
+// label must end before the screen column given by right.
 func (g *grid) drawCompaction(top, bottom, right int) {
 	rev, c := g.store.CompactRevision, g.in.Colors()
 	if rev <= 0 {
@@ -185,7 +189,7 @@ func (g *grid) drawRule(y int, title string, st frame.Style, note string) {
 	}
 }
 
-// location is where the rows of a revision are stored.
+// location tells where a revision's key-value rows are stored, such as in the write buffer or in the bbolt file.
 type location uint8
 
 const (

@@ -7,20 +7,20 @@ import (
 	"etcdscope/tui/view"
 )
 
-// drawKey draws a key's versions in the row y, and their details below if detailed is set. A generation is a band that
-// begins with the key's creation and ends with its tombstone.
+// drawKey draws a key's versions in row y and, if detailed is true, their details in the next row. Each generation of
+// the key is drawn as a band from the key's creation to its tombstone.
 func (g *grid) drawKey(y int, key string, detailed bool) {
 	f, in, c := g.f, g.in, g.in.Colors()
 	label, st := frame.Rect{X: g.labels.X, Y: y, W: g.labels.W - 1, H: 1}, c.Text.With(frame.Bold)
 	if _, indexed := g.store.Key(key); indexed {
-		in.Selectable(f, label, view.Selection{Kind: view.Key, Member: g.member.ID, Key: key})
+		in.AddTarget(f, label, view.Selection{Kind: view.Key, Member: g.member.ID, Key: key})
 	} else {
 		st = c.Dim
 	}
 	if key == selectedKey(in) {
 		st = c.Motion.Solid
 	}
-	f.TextIn(label, frame.Left, st, view.Shorten(key, label.W))
+	f.TextIn(label, frame.Left, st, view.ShortenKey(key, label.W))
 	var rows []*mvcc.Row
 	for rev := g.first; rev <= g.last; rev++ {
 		if row := g.row(rev, []byte(key)); row != nil {
@@ -41,7 +41,7 @@ func (g *grid) drawKey(y int, key string, detailed bool) {
 		r := frame.Rect{X: until(i), Y: y, W: until(i+1) - until(i), H: 1}
 		g.drawRow(r, row)
 		if !removed(row) {
-			in.Selectable(f, frame.Rect{X: r.X, Y: y, W: g.pitch - 1, H: 1},
+			in.AddTarget(f, frame.Rect{X: r.X, Y: y, W: g.pitch - 1, H: 1},
 				view.Selection{Kind: view.Key, Member: g.member.ID, Key: key, Revision: row.Revision.Main})
 		}
 		if detailed {
@@ -55,7 +55,7 @@ func (g *grid) drawKey(y int, key string, detailed bool) {
 	g.drawValues(y, key)
 }
 
-// drawRow draws a change at the beginning of r, which extends to the key's next change.
+// drawRow draws one put or delete of a key at the left edge of r. The area r extends to the key's next change.
 func (g *grid) drawRow(r frame.Rect, row *mvcc.Row) {
 	c := g.in.Colors()
 	switch {
@@ -63,7 +63,7 @@ func (g *grid) drawRow(r frame.Rect, row *mvcc.Row) {
 		g.mark(r.X, r.Y, c.Dim, '✕')
 	case removed(row):
 		g.mark(r.X, r.Y, c.Dim, '○')
-		g.shade(r.Y, r.X, g.f.Text(r.X+2, r.Y, c.Dim.With(frame.Strike), view.Clip(row.KV.Value, r.W-3)))
+		g.shade(r.Y, r.X, g.f.Text(r.X+2, r.Y, c.Dim.With(frame.Strike), view.ShortenValue(row.KV.Value, r.W-3)))
 	case row.Delete:
 		g.f.Text(r.X-1, r.Y, c.Fault.Solid, " ✕ ")
 	default:
@@ -80,17 +80,17 @@ func (g *grid) drawVersion(r frame.Rect, symbol rune, kv *mvcc.KeyValue, newest 
 	}
 	g.f.Fill(r, hue.Soft, '─')
 	text := string(symbol)
-	switch value := view.Clip(kv.Value, r.W-3); {
+	switch value := view.ShortenValue(kv.Value, r.W-3); {
 	case r.W > 6 && value != "":
 		text += " " + value + " "
 	case r.W > 2:
-		text += view.Clip(kv.Value, r.W-1)
+		text += view.ShortenValue(kv.Value, r.W-1)
 	}
 	g.f.Text(r.X, r.Y, st, text)
 }
 
-// drawDetail describes a change in r. A tombstone's label may extend left as far as column free. drawDetail returns the
-// next free column.
+// drawDetail draws the details of one put or delete in r. free is the first unused screen column; a tombstone's label
+// may extend left as far as that column. drawDetail returns the next unused column.
 func (g *grid) drawDetail(r frame.Rect, row *mvcc.Row, free int) int {
 	c := g.in.Colors()
 	text, st := g.in.T("view.revisions.tombstone"), c.Fault.Text
@@ -113,8 +113,8 @@ func (g *grid) drawDetail(r frame.Rect, row *mvcc.Row, free int) int {
 	return end + 1
 }
 
-// versionLabel returns the version of a put and its remark in at most width cells. It never abbreviates to "v2", which
-// looks like a value.
+// versionLabel returns the version number of a put, with any note about the put, in at most width cells. The label is
+// never abbreviated to the form "v2", which could be mistaken for a value.
 func (g *grid) versionLabel(row *mvcc.Row, width int) string {
 	n, remark := i18n.Number(row.KV.Version), g.remark(row)
 	labels := []string{"version " + n, "ver " + n}
@@ -168,7 +168,8 @@ func (g *grid) drawValueHeads(y int) {
 	g.f.TextIn(now, frame.Left, g.in.Colors().Committed.Text, g.in.T("view.revisions.latest"))
 }
 
-// drawValues shows what a get of the key returns.
+// drawValues draws the value that a get request for the key returns at the selected revision and at the latest
+// revision.
 func (g *grid) drawValues(y int, key string) {
 	then, now := g.valueColumns(y)
 	for _, column := range []struct {
@@ -192,6 +193,6 @@ func valueAt(in *view.Input, store *mvcc.View, key string, rev int64, width int)
 	case len(kv.Value) == 0:
 		return `""`, c.Text
 	default:
-		return view.Clip(kv.Value, width), c.Text
+		return view.ShortenValue(kv.Value, width), c.Text
 	}
 }

@@ -113,7 +113,8 @@ func move(in *view.Input, n int) view.Action {
 	return view.Action{Handled: true}
 }
 
-// lastKeyBound is greater than any key that does not itself begin with it.
+// lastKeyBound serves as an upper bound for keys. Only a key that starts with these eight 0xff bytes sorts at or after
+// it.
 const lastKeyBound = "\xff\xff\xff\xff\xff\xff\xff\xff"
 
 // command returns the command line for a key press. The command applies to the selected key, or to all keys, at the

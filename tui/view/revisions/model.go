@@ -52,7 +52,7 @@ func (m *model) row(rev int64, key []byte) (last *mvcc.Row) {
 
 func removed(r *mvcc.Row) bool { return r.State >= mvcc.Compacted }
 
-// before returns the version of a key that is live when the range begins.
+// before returns the version of a key that is current just before the model's first revision.
 func (m *model) before(key string) (mvcc.KeyValue, bool) {
 	kv, ok := m.store.Get(key, max(m.first-1, m.store.CompactRevision, 1))
 	return kv, ok && kv.ModRevision < m.first
@@ -95,8 +95,8 @@ func (m *model) keys(selected string, n int) (keys []string, omitted int) {
 	return keys, m.store.Len() - inIndex
 }
 
-// eachChanged calls fn for the keys of up to n rows per revision, newest first: the live rows or the removed ones.
-// It stops when fn returns false.
+// eachChanged calls fn for the keys changed in each revision, newest revision first and at most n keys per revision. It
+// visits either the rows still in the store or the rows removed by compaction, and stops when fn returns false.
 func (m *model) eachChanged(n int, ghosts bool, fn func(key string) bool) {
 	for _, column := range slices.Backward(m.columns) {
 		for i := len(column) - 1; i >= max(0, len(column)-n); i-- {

@@ -64,7 +64,7 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	defer f.PopClip()
 	const minWidth, chrome = 24, 5 // chrome: rows for the axis, two headings and the storage line
 	if text := unavailable(in); text != "" || r.W < minWidth || r.H <= chrome {
-		in.EmptyState(f, r, text)
+		in.DrawEmptyState(f, r, text)
 		return
 	}
 	legendRows := min(1, r.H/12)
@@ -93,7 +93,7 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	if in.Shows(view.Watch) {
 		g.drawWatchers(frame.Rect{X: r.X, Y: rule, W: r.W, H: r.Bottom() - rule}, space)
 	}
-	f.TextIn(legend, frame.Left, c.Dim, view.Legend(in.T("view.revisions.legend"), legend.W))
+	f.TextIn(legend, frame.Left, c.Dim, view.FitLegend(in.T("view.revisions.legend"), legend.W))
 }
 
 func (g *grid) drawWatchers(r frame.Rect, space rows) {
@@ -110,7 +110,7 @@ func (g *grid) drawWatchers(r frame.Rect, space rows) {
 	}
 }
 
-// count returns the catalog message key with the count n, or "" if n is 0.
+// count returns the catalog message with the given key, with the number n filled in, or "" if n is 0.
 func count(in *view.Input, key string, n int) string {
 	if n == 0 {
 		return ""
@@ -118,7 +118,7 @@ func count(in *view.Input, key string, n int) string {
 	return in.T(key, "n", i18n.Number(n))
 }
 
-// Limits of Describe.
+// Size limits for the output of Describe.
 const (
 	describedRevisions = 20
 	describedKeys      = 20
@@ -138,7 +138,7 @@ func (v *View) Describe(in *view.Input) []string {
 		"stored", i18n.Number(store.CommittedRevision))}
 	keys, omitted := m.keys(selectedKey(in), describedKeys)
 	for _, key := range keys {
-		lines = append(lines, view.Shorten(key, describedWidth)+": "+m.describeKey(in, key))
+		lines = append(lines, view.ShortenKey(key, describedWidth)+": "+m.describeKey(in, key))
 	}
 	if omitted > 0 {
 		lines = append(lines, count(in, "view.revisions.more-keys", omitted))
@@ -153,7 +153,7 @@ func (v *View) Describe(in *view.Input) []string {
 func (m *model) describeKey(in *view.Input, key string) string {
 	var parts []string
 	version := func(kv *mvcc.KeyValue) string {
-		return "rev " + i18n.Number(kv.ModRevision) + " = " + view.Clip(kv.Value, describedWidth)
+		return "rev " + i18n.Number(kv.ModRevision) + " = " + view.ShortenValue(kv.Value, describedWidth)
 	}
 	if kv, ok := m.before(key); ok {
 		parts = append(parts, version(&kv))

@@ -59,7 +59,7 @@ func TestGolden(t *testing.T) {
 
 func TestPictureMatchesStore(t *testing.T) {
 	v := New()
-	viewtest.Random(t, effort.Pick(3, 12, 100), func(t *testing.T, in *view.Input, w, h int) {
+	viewtest.RunRandom(t, effort.Pick(3, 12, 100), func(t *testing.T, in *view.Input, w, h int) {
 		in.Selection = view.Selection{Kind: view.Member, Member: in.View.Members[w%len(in.View.Members)].ID}
 		viewtest.Draw(t, v, in, 14+w%35, 1+h%26)
 		check(t, v, in, w, h)

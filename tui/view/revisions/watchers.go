@@ -17,8 +17,8 @@ import (
 // maxEnded is the number of watchers that remain visible after their clients have canceled them.
 const maxEnded = 2
 
-// watchers returns a member's watchers, followed by the recent ones that a compaction cancelled and by the last few
-// that ended otherwise.
+// watchers returns a member's active watchers, followed by the watchers recently canceled by a compaction and by the
+// last few watchers that ended for other reasons.
 func watchers(in *view.Input, m *state.MemberView) []watch.Watcher {
 	if !in.Shows(view.Watch) {
 		return nil
@@ -49,7 +49,7 @@ func selectedWatcher(in *view.Input, list []watch.Watcher) int {
 	return slices.IndexFunc(list, func(w watch.Watcher) bool { return api.OpID(w.Request) == in.Selection.Op })
 }
 
-// request returns the operation of a watcher, or nil if the view no longer has it.
+// request returns the watch request that created a watcher, or nil if the cluster's state no longer lists that request.
 func request(in *view.Input, w *watch.Watcher) *api.Op {
 	id := api.OpID(w.Request)
 	if ops, _ := in.View.OpsInRange(api.OpRange{First: id, Last: id}); len(ops) > 0 {
@@ -66,10 +66,10 @@ func watcherLabel(in *view.Input, w *watch.Watcher, width int) string {
 	}
 	if w.End != nil {
 		if suffix = ".."; len(w.End) == 0 && len(bytes.Trim(w.Key, "\x00")) == 0 {
-			return view.Clip(name+in.T("view.revisions.all-keys"), width)
+			return view.ShortenValue(name+in.T("view.revisions.all-keys"), width)
 		}
 	}
-	return view.Clip(name+view.Shorten(string(w.Key), width-frame.Width(name)-len(suffix))+suffix, width)
+	return view.ShortenValue(name+view.ShortenKey(string(w.Key), width-frame.Width(name)-len(suffix))+suffix, width)
 }
 
 // watcherStatus returns the hue and a short explanation of a watcher's state.
@@ -118,7 +118,7 @@ func (g *grid) drawWatcher(y int, w *watch.Watcher, detailed bool) {
 	f, in, c := g.f, g.in, g.in.Colors()
 	hue, status := watcherStatus(in, w, g.store.Revision)
 	label, st := frame.Rect{X: g.labels.X, Y: y, W: g.labels.W - 2, H: 1}, c.Text
-	if in.Selectable(f, frame.Rect{X: label.X, Y: y, W: g.end() + cursorWidth - label.X, H: 1},
+	if in.AddTarget(f, frame.Rect{X: label.X, Y: y, W: g.end() + cursorWidth - label.X, H: 1},
 		watcherSelection(g.member, w)) {
 		st = c.Motion.Solid
 	}
@@ -170,7 +170,8 @@ func (g *grid) drawCursor(y int, next int64, cursor string, hue *theme.Hue) {
 	}
 }
 
-// drawWatcherState writes etcd's name of the state and its meaning in the margin, or else below the watcher.
+// drawWatcherState writes etcd's name for the watcher's state, with a short explanation, in the margin or else below
+// the watcher.
 func (g *grid) drawWatcherState(y int, name, status string, hue *theme.Hue, detailed bool) {
 	r := frame.Rect{X: g.side.X, Y: y, W: g.side.W, H: 1}
 	if g.side.Empty() && detailed {

@@ -21,7 +21,7 @@ const (
 	lost
 )
 
-// arrow is a message from the lifeline of a row to another one.
+// arrow is a message drawn from the sender's lifeline to the receiver's lifeline.
 type arrow struct {
 	to       raft.ID
 	delivery delivery
@@ -30,8 +30,9 @@ type arrow struct {
 	message  *transport.Message
 }
 
-// arrows returns a row's source lifeline and its arrows. Delivery states are as of the current position for rows up to
-// that position, and as of the end of the history for later rows.
+// arrows returns the lifeline at which a row's arrows start, and the arrows. For rows up to the session's current
+// position, each arrow shows the message's delivery state at that position. For later rows, each arrow shows the state
+// at the end of the history.
 func (d *diagram) arrows(in *view.Input, r *row) (raft.ID, []arrow) {
 	e := in.Event(r.id)
 	switch r.kind {
@@ -83,7 +84,7 @@ func (d *diagram) sent(in *view.Input, r *row, m *transport.Message) arrow {
 	return a
 }
 
-// requested returns the arrow of a client's request, or none if its receiver is not known yet.
+// requested returns the arrow for a client's request. It returns no arrow if the receiving member is not known yet.
 func (d *diagram) requested(in *view.Input, e *event.Event) []arrow {
 	if e.Kind == event.ClientRequest {
 		return []arrow{{to: e.Member}}

@@ -16,7 +16,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// caption holds the texts of a row. The drawn diagram, the plain-text description and the Mermaid export all use it.
+// caption holds the texts of one row of the diagram. The same texts are used on the screen, in the plain-text
+// description and in the Mermaid export.
 type caption struct {
 	*row
 	e       *event.Event
@@ -146,7 +147,7 @@ func (c *caption) arrival(in *view.Input) {
 	c.commit(in)
 }
 
-// commit sets the note if a leader advanced its commit index.
+// commit sets the caption's margin note if a leader advanced its commit index in the row's event.
 func (c *caption) commit(in *view.Input) {
 	if f := step(c.e, raft.TraceCommit); f != nil && f.Total > 0 {
 		c.votes, c.voters, c.noteHue = f.N, f.Total, &in.Colors().Committed
@@ -154,7 +155,7 @@ func (c *caption) commit(in *view.Input) {
 	}
 }
 
-// loss replaces the note with the reason why a message of the row was lost.
+// loss replaces the caption's margin note with the reason why one of the row's messages was lost.
 func (c *caption) loss(in *view.Input) {
 	if len(c.arrows) == 0 || slices.ContainsFunc(c.arrows, func(a arrow) bool { return a.delivery != lost }) {
 		return
@@ -178,9 +179,9 @@ func (c *caption) roleChange(in *view.Input) {
 	_, c.noteHue = roleName(in, c.roles.Of(e.Member))
 	switch elected, stepDown := step(e, raft.TraceElected), step(e, raft.TraceStepDown); {
 	case e.Kind == event.UserCommand:
-		c.note, c.noteHue = view.Clip(e.CommandLine(), textWidth), &in.Colors().Motion
+		c.note, c.noteHue = view.ShortenValue(e.CommandLine(), textWidth), &in.Colors().Motion
 	case e.Err != "":
-		c.note = view.Clip(e.Err, textWidth)
+		c.note = view.ShortenValue(e.Err, textWidth)
 	case elected != nil:
 		c.note = in.T("view.sequence.elected")
 	case step(e, raft.TraceTimeout) != nil:
@@ -223,7 +224,7 @@ var roleNames = [...]i18n.String{
 
 func (c *caption) command(in *view.Input) {
 	e, colors := c.e, in.Colors()
-	c.label = view.Clip(e.CommandLine(), textWidth)
+	c.label = view.ShortenValue(e.CommandLine(), textWidth)
 	switch {
 	case e.HasChange(fault.Healed) || e.HasChange(fault.Released) || e.HasChange(fault.DiskRepaired):
 		c.hue = &colors.Committed
@@ -232,7 +233,7 @@ func (c *caption) command(in *view.Input) {
 	}
 }
 
-// request returns the request of an operation. The zero value means that it is no longer known.
+// request returns the request of a client operation, or the zero value if the operation is no longer known.
 func (d *diagram) request(in *view.Input, op api.OpID) api.Request {
 	if c := d.command(in, op); c != nil {
 		return c.Request()
@@ -259,11 +260,11 @@ func (d *diagram) clientResult(in *view.Input, c *caption) {
 	case e.Kind == event.ClientTimeout:
 		c.label, c.hue, c.noteHue = in.T("view.sequence.client-timeout"), &colors.Fault, &colors.Fault
 	case e.Err != "":
-		c.label, c.hue = view.Clip(strings.TrimPrefix(e.Err, "etcdserver: "), textWidth), &colors.Fault
+		c.label, c.hue = view.ShortenValue(strings.TrimPrefix(e.Err, "etcdserver: "), textWidth), &colors.Fault
 	case e.Kind == event.WatchEvent:
-		c.label, c.hue = view.Clip(cmp.Or(result.Text, "rev "+num(result.Rev)), textWidth), &colors.Watch
+		c.label, c.hue = view.ShortenValue(cmp.Or(result.Text, "rev "+num(result.Rev)), textWidth), &colors.Watch
 	case result.Text != "":
-		c.label = view.Clip(result.Text, textWidth)
+		c.label = view.ShortenValue(result.Text, textWidth)
 	case result.Rev != 0:
 		c.label = "OK rev " + num(result.Rev)
 	}
@@ -273,7 +274,8 @@ func (d *diagram) clientResult(in *view.Input, c *caption) {
 	case e.Kind == event.WatchEvent:
 		c.note = in.T("view.sequence.watch-event", "client", in.ClientName(r.Client()), "rev", num(result.Rev))
 	case command != nil && !r.IsStreaming():
-		c.note = in.T("view.sequence.latency", "client", in.ClientName(r.Client()), "time", view.Duration(e.At-command.At))
+		c.note = in.T("view.sequence.latency", "client", in.ClientName(r.Client()),
+			"time", view.FormatDuration(e.At-command.At))
 	default:
 		c.note = in.T("view.sequence.to-client", "client", in.ClientName(r.Client()))
 	}
@@ -286,7 +288,9 @@ func idleLabel(in *view.Input, r *row) string {
 	} else if in.Pos >= r.id {
 		end = max(end, in.Now)
 	}
-	args := []string{"time", view.Duration(end - r.idle.since), "n", num(int(r.idle.beats)), "lost", num(int(r.idle.lost))}
+	args := []string{
+		"time", view.FormatDuration(end - r.idle.since), "n", num(int(r.idle.beats)), "lost", num(int(r.idle.lost)),
+	}
 	switch {
 	case r.idle.lost > 0:
 		return in.T("view.sequence.idle-lost", args...)

@@ -17,7 +17,8 @@ func (d *diagram) causeRows(in *view.Input) []int {
 			continue
 		}
 		for i := d.search(id); i < len(d.rows) && d.rows[i].id == id; i++ {
-			// A row of sent messages is part of the chain only through a later arrival, which is handled below.
+			// A row that sends messages belongs to the causal chain only if the arrival of one of those messages does.
+			// That case is handled below.
 			if kind := d.rows[i].kind; kind != idleRow && (kind != sendRow || n == len(in.Causes)-1) {
 				rows = append(rows, i)
 			}

@@ -23,7 +23,7 @@ type diagram struct {
 	oldest      uint64       // Input.Oldest when discarded rows were last removed
 }
 
-// checkpoint is a point from which reading can resume.
+// checkpoint is a position in the history from which the diagram can resume converting events into rows.
 type checkpoint struct {
 	last     event.Event // copy of the last event read, to detect that the history was replaced
 	rows     int
@@ -48,7 +48,7 @@ func eventAt(in *view.Input, id uint64) *event.Event {
 // sync brings the rows up to date with the history.
 func (d *diagram) sync(in *view.Input) { d.advance(in, math.MaxUint64) }
 
-// advance reads at most n more events.
+// advance converts at most n more events of the history into rows.
 func (d *diagram) advance(in *view.Input, n uint64) {
 	d.discard(in.Oldest)
 	for id := d.resume(in); n > 0; id, n = id+1, n-1 {

@@ -29,7 +29,7 @@ func newColumns(r frame.Rect, members int, in *view.Input) columns {
 		if e := eventAt(in, in.End); e != nil {
 			latest = max(latest, e.At)
 		}
-		timeWidth = max(len("> 0000ms "), len(view.Timestamp(latest))+len("> "))
+		timeWidth = max(len("> 0000ms "), len(view.FormatTimestamp(latest))+len("> "))
 	}
 	if r.W >= 72 {
 		noteWidth = min(max(r.W/4-5, 20), 44)
@@ -100,7 +100,7 @@ func (p painter) header(y int, roles event.Roles) {
 			st = hue.Solid
 		}
 		if room := p.pitch - len(" n1   "); room >= min(frame.Width(role), len("follower")) {
-			name += " " + view.Clip(role, room)
+			name += " " + view.ShortenValue(role, room)
 		}
 		r := frame.Rect{X: p.x(id), Y: y, W: len(name), H: 1}
 		if p.pitch > len(" n1 ") {
@@ -108,7 +108,7 @@ func (p painter) header(y int, roles event.Roles) {
 		} else if p.pitch >= len(name) {
 			p.f.Text(r.X, y, st, name)
 		}
-		if p.in.Selectable(p.f, r, view.Selection{Kind: view.Member, Member: id}) {
+		if p.in.AddTarget(p.f, r, view.Selection{Kind: view.Member, Member: id}) {
 			p.f.Tint(r, frame.Style{Attrs: frame.Underline})
 		}
 	}
@@ -149,8 +149,8 @@ func (p *painter) tip(c *caption, a *arrow) int {
 	return p.x(a.to) - step
 }
 
-// slot returns a column at which text of the given width fits on a row's arrows without covering an arrowhead. It
-// prefers the middle of the segment nearest to the sender.
+// slot returns a screen column at which a label of the given width fits on a row's arrows without covering an
+// arrowhead. The preferred position is the middle of the arrow segment nearest to the sender.
 func (p *painter) slot(c *caption, width int) (x int, ok bool) {
 	from := p.x(c.from)
 	marks := append(make([]int, 0, maxMembers+1), from)
@@ -168,7 +168,8 @@ func (p *painter) slot(c *caption, width int) (x int, ok bool) {
 	return x, ok
 }
 
-// labelSlot is like slot, but also accepts the space beside the arrows, preferably on the side of the sender.
+// labelSlot returns a screen column for a row's label. Unlike slot, it may also place the label beside the arrows,
+// preferably on the sender's side.
 func (p *painter) labelSlot(c *caption) (x int, ok bool) {
 	width := frame.Width(c.label)
 	if x, ok := p.slot(c, width); ok {

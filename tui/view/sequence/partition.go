@@ -14,7 +14,7 @@ const maxMembers = config.MaxNodes
 // cuts holds, for each sender, the receivers to which its link is cut, as a bit set.
 type cuts [maxMembers + 1]uint16
 
-// update applies the changes of a command.
+// update records the links that a command cut or healed.
 func (c *cuts) update(e *event.Event) {
 	for i := range e.Changes {
 		change := &e.Changes[i]
@@ -51,8 +51,8 @@ func group(groups [][]raft.ID, id raft.ID) int {
 	return slices.IndexFunc(groups, func(g []raft.ID) bool { return slices.Contains(g, id) })
 }
 
-// walls returns a bit set of the gaps between lifelines that no message can cross; bit i is the gap after member i.
-// Partitions that do not separate adjacent ranges of members are visible only through their lost messages.
+// walls returns a bit set of the gaps between adjacent lifelines that no message can cross; bit i is the gap after
+// member i. A partition whose sides are interleaved has no such gap, and is visible only through its lost messages.
 func (c *cuts) walls(roles event.Roles) uint16 {
 	var walls uint16
 	n := raft.ID(roles.Len())

@@ -55,7 +55,7 @@ type idle struct {
 // minIdle is the minimum length of an idle period that is shown as an idleRow.
 const minIdle = 100 * clock.Millisecond
 
-// progress is the builder's state between events.
+// progress is the state that the row builder carries from one event to the next.
 type progress struct {
 	previous *event.Event
 	idle     idle
@@ -146,7 +146,7 @@ func (b *builder) readDelivery(e *event.Event) {
 	}
 }
 
-// showsArrival reports whether a handled message gets a row where it arrived.
+// showsArrival reports whether the arrival of a message gets its own row in the diagram.
 func (b *builder) showsArrival(e *event.Event) bool {
 	m := e.Msg
 	switch {
@@ -224,7 +224,8 @@ var textSteps = []raft.TraceKind{
 	raft.TraceSnapshotInstalled,
 }
 
-// readSent adds one row for each run of requests that differ only in their receiver.
+// readSent adds the rows for the requests sent in an event. Consecutive requests that differ only in their receiver
+// share one row.
 func (b *builder) readSent(e *event.Event) {
 	for rest := e.Sent; len(rest) > 0; {
 		m, n := rest[0], 1
@@ -259,7 +260,8 @@ func (b *builder) add(e *event.Event, r row) {
 	}
 }
 
-// flushIdle ends the idle period before e, with a row if it was long.
+// flushIdle ends the idle period that precedes the event e, and adds a row for the period if it lasted at least
+// minIdle.
 func (b *builder) flushIdle(e *event.Event) {
 	if b.previous != nil && b.previous.ID > b.idle.after && e.At-b.idle.since >= minIdle {
 		b.rows = append(b.rows, b.idleRow())

@@ -44,7 +44,8 @@ func (r *row) selection(n int) view.Selection {
 	return view.Selection{Kind: view.Event, Event: r.id}
 }
 
-// selected returns the index of the row's message that s selects, or 0 if s selects the row's event, or else -1.
+// selected reports which part of a row the selection s refers to. It returns the index of the selected message within
+// the row, 0 if s selects the row's event, or -1 if s selects nothing in the row.
 func (r *row) selected(s view.Selection) int {
 	for n := range max(1, len(r.messages)) {
 		if r.selection(n) == s {
@@ -196,7 +197,7 @@ func (v *View) Describe(in *view.Input) []string {
 	var lines []string
 	for _, i := range d.upTo(in.Pos, describedRows) {
 		c := d.caption(in, &d.rows[i])
-		lines = append(lines, view.Timestamp(c.e.At)+"  "+c.describe(in))
+		lines = append(lines, view.FormatTimestamp(c.e.At)+"  "+c.describe(in))
 	}
 	if len(lines) == 0 {
 		return []string{in.T("view.sequence.empty")}

@@ -50,7 +50,7 @@ func TestBeforeTheFirstEvent(t *testing.T) {
 func TestPictureMatchesHistory(t *testing.T) {
 	folded, all := New(), New() // shared by the runs, so that each one replaces the history
 	all.diagram.all = true
-	viewtest.Random(t, effort.Pick(3, 12, 100), func(t *testing.T, in *view.Input, w, h int) {
+	viewtest.RunRandom(t, effort.Pick(3, 12, 100), func(t *testing.T, in *view.Input, w, h int) {
 		v := folded
 		if in.Pos%3 == 0 {
 			v = all

@@ -46,8 +46,9 @@ func (v *View) layout(p *painter, h int) window {
 	return w
 }
 
-// fill returns consecutive rows with a total height of at most h lines. They include the cursor row and, if possible,
-// the rows down to bottom and up to top. Remaining lines go to later rows, up to last, and then to earlier rows.
+// fill returns consecutive rows around the cursor row whose total height is at most h lines. The arguments top, bottom,
+// cursor and last are row indexes. fill first extends the range down to bottom and up to top, and then uses any
+// remaining lines for later rows, as far as last, and finally for earlier rows.
 func fill(at func(int) line, top, bottom, cursor, last, h int) []line {
 	if last < 0 {
 		return nil
@@ -118,22 +119,24 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 		p.lifelines(y, above.roles, above.walls)
 	}
 	if rows := v.diagram.rows; len(rows) == 0 || len(rows) == 1 && rows[0].kind == idleRow {
-		in.EmptyState(f, body.Inset(0, 2), in.T("view.sequence.empty"))
+		in.DrawEmptyState(f, body.Inset(0, 2), in.T("view.sequence.empty"))
 	}
 	v.footer(f, foot, in, &w)
 }
 
-// selectable registers a row and each of its messages, and reports whether one of them is selected.
+// selectable makes a row and each of its messages clickable, and reports whether the row or one of the messages is
+// selected.
 func (p *painter) selectable(r frame.Rect, l *line) bool {
-	selected := p.in.Selectable(p.f, r, l.selection(0))
+	selected := p.in.AddTarget(p.f, r, l.selection(0))
 	for i := 1; i < len(l.messages); i++ {
 		tip := frame.Rect{X: p.x(l.messages[i].To) - p.pitch/2, Y: r.Y, W: p.pitch, H: r.H}
-		selected = p.in.Selectable(p.f, tip, l.selection(i)) || selected
+		selected = p.in.AddTarget(p.f, tip, l.selection(i)) || selected
 	}
 	return selected
 }
 
-// gutter draws a row's timestamp, unless it equals that of the previous row, and marks the cursor and the causes.
+// gutter draws the left margin of a row: the timestamp, unless the previous row has the same one, and a mark if the row
+// is at the cursor or in the causal chain.
 func (p *painter) gutter(y int, l *line, above *row, first, cause, cursor bool) {
 	c, x := p.in.Colors(), p.times.X
 	st := c.Dim.On(p.f.Cell(x, y).BG)
@@ -145,9 +148,9 @@ func (p *painter) gutter(y int, l *line, above *row, first, cause, cursor bool) 
 		st = c.Strong.On(st.BG)
 		p.f.Rune(x, y, st, '▸')
 	}
-	text := view.Timestamp(l.e.At)
+	text := view.FormatTimestamp(l.e.At)
 	if l.kind != idleRow && len(text) < p.times.W-1 &&
-		(first || cursor || above.kind == idleRow || text != view.Timestamp(above.at)) {
+		(first || cursor || above.kind == idleRow || text != view.FormatTimestamp(above.at)) {
 		p.f.Text(p.times.Right()-1-len(text), y, st, text)
 	}
 }
@@ -178,6 +181,6 @@ func (v *View) footer(f *frame.Frame, r frame.Rect, in *view.Input, w *window) {
 		legend = ""
 	}
 	left, right := r.Row(r.H - 1).SplitLeft(r.W - frame.Width(count) - 1)
-	f.TextIn(left, frame.Left, c.Dim, view.Legend(legend, left.W))
+	f.TextIn(left, frame.Left, c.Dim, view.FitLegend(legend, left.W))
 	f.TextIn(right, frame.Right, c.Dim, count)
 }

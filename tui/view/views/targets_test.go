@@ -29,7 +29,7 @@ func checkTargets(t *testing.T, v view.View, in *view.Input, w, h int) {
 
 func TestEveryTargetHasAPage(t *testing.T) {
 	all, n := All(), 0
-	viewtest.Random(t, effort.Pick(4, 12, 60), func(t *testing.T, in *view.Input, w, h int) {
+	viewtest.RunRandom(t, effort.Pick(4, 12, 60), func(t *testing.T, in *view.Input, w, h int) {
 		n++
 		in.Selection = view.Selection{Kind: view.Member, Member: in.View.Members[n/len(all)%len(in.View.Members)].ID}
 		in.Projector = n%7 == 0

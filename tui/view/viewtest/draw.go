@@ -13,7 +13,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// unfilled matches a placeholder of the catalog that got no argument.
+// unfilled matches a placeholder, such as "{n}", that was left in a catalog message because no argument was given for
+// it.
 var unfilled = regexp.MustCompile(`\{[a-z]+(\|[^}]*)?\}`)
 
 // Draw draws v into a new frame and checks the rules common to all views: no text overwrites letters or digits (a view

@@ -73,12 +73,12 @@ func (r *Run) Input() *view.Input {
 		Instant: explain.Instant{View: r.View(), Now: r.Now(), Pos: r.Pos(), Event: r.Event, Paused: true},
 		End:     r.End(), Oldest: r.Oldest(), Theme: &th,
 	}
-	in.Read(&r.reader)
+	in.UpdateSituation(&r.reader)
 	return in
 }
 
-// awkward lists unusual keys, quoted for the command language, that replace the fuzzer's keys in every second run. They
-// keep the fuzzer's prefix "k", so that range requests find them.
+// awkward lists keys that are hard to display, quoted for the command language. In every second run, these keys replace
+// the keys that the fuzzer generates. All begin with the fuzzer's prefix "k", so that range requests still match them.
 var awkward = []string{
 	"k/registry/services/endpoints/kube-system/kube-dns", "k/配置/数据库/主节点", `k\x00\x1b[2J\xff`,
 	"k/services/web/1", "'k with spaces'", "k/services/web/2",
@@ -89,10 +89,11 @@ var (
 	fuzzValue = regexp.MustCompile(`\bv\d*7\b`)
 )
 
-// Random executes the fuzzer's runs for seeds 1 to runs. The runs have 1 to 9 members, faults of every kind, and long,
-// binary and Chinese keys. At many positions, including rewound ones, Random calls check with an input in a random
-// language and the view size for a terminal of 80x24 to 200x60 cells. Each run is a subtest named after its seed.
-func Random(t *testing.T, runs int, check func(t *testing.T, in *view.Input, w, h int)) {
+// RunRandom executes the fuzzer's runs for seeds 1 to runs. The runs have 1 to 9 members, faults of every kind, and
+// long, binary and Chinese keys. At many positions, including rewound ones, RunRandom calls check with an input in a
+// random language and the view size for a terminal of 80x24 to 200x60 cells. Each run is a subtest named after its
+// seed.
+func RunRandom(t *testing.T, runs int, check func(t *testing.T, in *view.Input, w, h int)) {
 	t.Helper()
 	for seed := 1; seed <= runs; seed++ {
 		t.Run("seed="+strconv.Itoa(seed), func(t *testing.T) {
