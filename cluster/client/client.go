@@ -42,8 +42,9 @@ func (c *Clients) Client(id int) *client {
 	return cl
 }
 
-// choose returns the member to send a request to: via if set, else the current endpoint if it is serving. Otherwise a
-// new client picks the leader, and any other the next serving member.
+// choose returns the member to send a request to. That is via, if set, or else the client's current endpoint if it is
+// serving. Failing both, a client without an endpoint picks the leader, and a client with one moves to the next serving
+// member.
 func (c *Clients) choose(cl *client, via raft.ID) raft.ID {
 	if via != raft.None {
 		return via
@@ -100,7 +101,8 @@ func (c *Clients) Check(a *control.ClientAction) error {
 	return cmp.Or(c.checkUser(&a.Caller), c.CheckNotPaused(a.ClientID()), unknown)
 }
 
-// request registers op and sends it, unless it must wait for another operation. by is the causing event.
+// request registers op and sends it, unless op must wait for another operation to end. The parameter by is the ID of
+// the event that caused the request.
 func (c *Clients) request(op *api.Op, by uint64) api.OpID {
 	cl := c.Client(op.Client())
 	cl.endpoint = c.choose(cl, op.Caller.Via)
@@ -147,7 +149,8 @@ func (c *Clients) respond(op api.OpID, from raft.ID, r *api.Response, by uint64)
 	)
 }
 
-// next returns the first serving member after from, or its direct successor if none is serving.
+// next returns the first serving member after the member from. If no member is serving, it returns the member that
+// directly follows from.
 func (c *Clients) next(from raft.ID) raft.ID {
 	n := raft.ID(c.env.Size())
 	via := from%n + 1

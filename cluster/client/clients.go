@@ -21,7 +21,9 @@ type Clients struct {
 	lastOp api.OpID
 	tokens []login // tokens issued to external clients; shared with clones
 	opsNew bool    // whether Ops changed since the last view
-	owner  *int    // marks operations whose slices can be appended to in place; unique per clone
+	// owner identifies this copy of Clients; each clone gets a new pointer. Only the slices of operations that carry the
+	// same pointer may be appended to in place.
+	owner *int
 }
 
 // Env is the interface through which clients access the simulation.
@@ -42,9 +44,9 @@ type Env interface {
 	Leader() raft.ID
 	// TimeoutError returns the error message for an operation that has timed out.
 	TimeoutError(o *api.Op) string
-	// Forget notifies all members that the client is no longer waiting for a response.
+	// Forget notifies all members that the client of operation id is no longer waiting for a response.
 	Forget(id api.OpID)
-	// FlushWatches makes member from, or all members if it is raft.None, send buffered watch events.
+	// FlushWatches makes a member send its buffered watch events. If from is raft.None, all members do so.
 	FlushWatches(from raft.ID, e *event.Event)
 }
 
@@ -88,7 +90,8 @@ func (c *Clients) HashInto(h *hashing.Hasher) {
 	}
 }
 
-// FillView sets v.Clients and v.Ops. It reuses the operations of the previous view, before, if they are unchanged.
+// FillView sets v.Clients and v.Ops. If no operation has changed since the previous view, before, that view's
+// operations are reused.
 func (c *Clients) FillView(v, before *state.View) {
 	v.Clients = c.Views()
 	if before != nil && !c.opsNew {

@@ -18,7 +18,7 @@ func (c *Clients) contender(tag string) (*api.Op, int) {
 	return nil, 0
 }
 
-// recordTransition records the contender's current state in e.
+// recordTransition records in e the current state of a contender for a lock or election.
 func (c *Clients) recordTransition(i int, e *event.Event, rule string, kind event.TransitionKind, text string) {
 	o := c.Ops[i]
 	e.Lock = &event.LockTransition{

@@ -7,8 +7,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// detailNext requests the user's next role for "user get --detail", as etcdctl does. It reports whether it sent a
-// request.
+// detailNext continues "user get --detail" by requesting the user's next role, as etcdctl does. It reports whether it
+// sent a request.
 func (c *Clients) detailNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
 	req, ok := o.Body.(*api.Auth)

@@ -35,8 +35,8 @@ func (c *Clients) relay(op *api.Op, e *event.Event) {
 	c.env.After(c.Config.Timing.Client, it)
 }
 
-// largeResponse is the size in bytes above which a response is not kept for display. An external client can list all
-// keys repeatedly, and every checkpoint would otherwise hold the last 64 results.
+// largeResponse is the size in bytes above which a response is not kept for display. Without this limit, an external
+// client that lists all keys repeatedly would make every checkpoint hold dozens of large results.
 const largeResponse = 8 << 10
 
 // evictLarge evicts the finished operations of external clients that have large responses.
@@ -95,7 +95,8 @@ func (c *Clients) calls(which []api.RPC) (at []int) {
 // ("fast"), request a progress notification, or stop reading watch events ("slow").
 var ExternalActions = []string{"cancel", "fast", "progress", "slow"}
 
-// ApplyExternal applies one of ExternalActions to the given calls, or to all calls if which is empty.
+// ApplyExternal applies action, one of ExternalActions, to the pending calls of external clients that are listed in
+// which. An empty list selects all pending calls.
 func (c *Clients) ApplyExternal(action string, which []api.RPC, e *event.Event) {
 	for _, i := range c.calls(which) {
 		switch o := c.Ops[i]; {

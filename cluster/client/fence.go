@@ -24,8 +24,8 @@ func (c *Clients) checkFence(by *api.Caller, tag string) error {
 	return c.CheckNotPaused(o.Client())
 }
 
-// putUnderLock sends a put that carries the lock's fencing token. The write can be delayed until another client holds
-// the lock, and the token lets the store reject it then.
+// putUnderLock sends a put that carries the lock's fencing token. If the put is delayed until another client holds the
+// lock, the token allows the store to reject the put.
 func (c *Clients) putUnderLock(req *api.Caller, put api.Put, e *event.Event) {
 	held, _ := c.contender(put.LockTag)
 	by := *req

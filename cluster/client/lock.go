@@ -11,7 +11,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// lockSteps maps each step to the state in which its response is expected and to its handler.
+// lockSteps maps each step of the lock protocol to the contender state in which the step's response is expected, and to
+// the function that handles the response.
 var lockSteps = [...]struct {
 	in api.LockState
 	do func(c *Clients, i int, step *api.Op, e *event.Event)
@@ -58,7 +59,7 @@ func (c *Clients) startContender(o *api.Op, e *event.Event) {
 	c.sendStep(o.ID, api.StepGrantLease, &api.LeaseGrant{TTL: ttl}, e)
 }
 
-// sendStep sends the request for one step of the operation of.
+// sendStep sends the request for one step of a lock, election or observe operation.
 func (c *Clients) sendStep(of api.OpID, r api.LockStep, body api.Body, e *event.Event) api.OpID {
 	o, i := c.Op(of)
 	by := &api.Caller{Client: o.Client(), Via: o.Caller.Via, User: o.Caller.User, Password: o.Caller.Password}
@@ -66,8 +67,8 @@ func (c *Clients) sendStep(of api.OpID, r api.LockStep, body api.Body, e *event.
 	return c.request(&api.Op{Request: api.Request{Caller: by, Body: body}, Parent: of, Step: r}, e.ID)
 }
 
-// stepDone is called when an operation ends or receives watch events. It starts the operation queued after it and
-// advances its lock or election, if any.
+// stepDone is called when an operation ends or receives watch events. It starts any operation that was queued behind
+// that one. If the operation is a step of a lock or election, stepDone also advances the lock protocol.
 func (c *Clients) stepDone(step *api.Op, e *event.Event) {
 	c.sendNext(step.ID, e.ID)
 	o, i := c.Op(step.Parent)
@@ -83,8 +84,8 @@ func (c *Clients) stepDone(step *api.Op, e *event.Event) {
 	}
 }
 
-// onGranted starts the keep-alive for the session's lease and creates the contender's key unless it exists. A lock also
-// reads the current owner in the same transaction.
+// onGranted handles the grant of a contender's lease: it starts the keep-alive and creates the contender's key unless
+// the key exists. For a lock, the same transaction also reads the current holder.
 func (c *Clients) onGranted(i int, step *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	if step.State != api.OpDone {
@@ -116,7 +117,8 @@ func (c *Clients) onGranted(i int, step *api.Op, e *event.Event) {
 // queueOf returns the key range of all contenders for name.
 func queueOf(name string) (key, end []byte) { return []byte(name + "/"), []byte(name + "0") }
 
-// firstOf returns a range request for the owner's key, which has the lowest create revision.
+// firstOf returns a range request for the key with the lowest create revision, which belongs to the lock holder or
+// election leader.
 func (c *Clients) firstOf(o *api.Op) *mvcc.RangeOp {
 	key, end := queueOf(o.LockName())
 	by := mvcc.SortByCreate
@@ -146,7 +148,8 @@ func (c *Clients) onEnqueued(i int, step *api.Op, e *event.Event) {
 	c.findPredecessor(i, e)
 }
 
-// findPredecessor reads the key just before the contender's own, which is the only one that it needs to wait for.
+// findPredecessor reads the key that was created just before the contender's own. A contender waits only for that key,
+// not for all older ones.
 func (c *Clients) findPredecessor(i int, e *event.Event) {
 	o := c.Ops[i]
 	l := c.updateContender(i, func(l *api.Contender) { l.State = api.LockFindingPredecessor })
@@ -164,7 +167,7 @@ func (c *Clients) findPredecessor(i int, e *event.Event) {
 }
 
 // onPredecessorFound watches the predecessor's key from the revision of the response. If there is no predecessor, the
-// contender is next.
+// contender has reached the front of the queue.
 func (c *Clients) onPredecessorFound(i int, step *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	switch {
@@ -211,7 +214,7 @@ func (c *Clients) onVerified(i int, step *api.Op, e *event.Event) {
 	}
 }
 
-// acquired records that the client now believes that it holds the lock or leadership.
+// acquired records that the client now believes it holds the lock or has won the election.
 func (c *Clients) acquired(i int, rule string, e *event.Event) {
 	l := c.updateContender(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockHeld, "" })
 	o := c.Update(i, func(o *api.Op) { o.State, o.ReturnTime, o.Rev = api.OpDone, c.env.Now(), e.ClientResult().Rev })

@@ -38,8 +38,8 @@ func (c *Clients) checkUser(s *api.Caller) error {
 	return &errdefs.CommandError{Reason: errdefs.NoPassword, Client: id, Text: s.User}
 }
 
-// post sends the next request of an operation, which is an Authenticate request if the client has no token. A watch
-// authenticates on every connect, as clientv3 does for each stream.
+// post sends the next request of an operation. If the client has no auth token yet, it sends an Authenticate request
+// first. A watch authenticates on every connect, as clientv3 does for each stream.
 func (c *Clients) post(id api.OpID, to raft.ID, delay clock.Time, by uint64) {
 	if o, i := c.Op(id); o != nil && o.Caller.User != "" {
 		l := c.Client(o.Client()).login(o.Caller.User)
@@ -91,8 +91,8 @@ func (c *Clients) loggedIn(it *event.ScheduledEvent, i int, e *event.Event) bool
 	return true
 }
 
-// loginAgain reauthenticates and resends a request whose token was rejected, which is safe because it had no effect. It
-// returns false for any other response.
+// loginAgain reauthenticates and resends a request whose auth token was rejected. Resending is safe because a rejected
+// request has no effect. The result is false if the response is not a token error.
 func (c *Clients) loginAgain(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
 	switch r.Err {

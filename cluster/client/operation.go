@@ -47,7 +47,7 @@ func (c *Clients) requestEach(a *control.ClientAction, e *event.Event) {
 	cl.endpoint = before
 }
 
-// sendNext sends the operation, if any, that was waiting for ended.
+// sendNext sends the operation, if any, that was queued behind the operation that has just ended.
 func (c *Clients) sendNext(ended api.OpID, by uint64) {
 	if o, i := c.Op(ended + 1); o != nil && o.DependsOn == ended && o.State == api.OpPending {
 		c.send(c.Update(i, func(o *api.Op) { o.CallTime = c.env.Now() }), by)
@@ -65,7 +65,8 @@ func (c *Clients) register(op *api.Op, cl *client) {
 		if op.Caller.External() {
 			find = parseLeaseID
 		}
-		op.Body, _ = b.Resolve(find) // Check has rejected unknown names
+		// The error is ignored because Check has already rejected unknown names.
+		op.Body, _ = b.Resolve(find)
 	case *api.Watch:
 		op.NextRev = b.Rev
 	}
@@ -106,7 +107,7 @@ func (c *Clients) Update(i int, change func(*api.Op)) *api.Op {
 // opsRetained is the number of finished, untagged operations that are kept for display.
 const opsRetained = 64
 
-// trimOps evicts old finished operations once Ops has twice opsRetained elements.
+// trimOps evicts old finished operations once Ops has grown to twice the length opsRetained.
 func (c *Clients) trimOps() {
 	if len(c.Ops) < 2*opsRetained {
 		return

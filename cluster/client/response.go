@@ -76,9 +76,9 @@ func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool 
 	return true
 }
 
-// shouldRetry reports whether the client retries a request automatically, as clientv3 does for read-only requests.
-// After a connection error only the steps of a lock or election are retried, so that users see the error for their own
-// requests.
+// shouldRetry reports whether the client retries a failed request automatically, as clientv3 does for read-only
+// requests. After a connection error, only the internal steps of a lock or election are retried. Requests that the user
+// typed are not, so that the user sees the error.
 func shouldRetry(o *api.Op, err string) bool {
 	broken := err == apierr.ErrConnRefused || err == apierr.ErrConnReset
 	return !o.Mutates() && (err == apierr.ErrLeaderChanged || broken && o.Parent != 0)

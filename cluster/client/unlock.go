@@ -9,8 +9,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// sessionExpired handles the end of a contender's lease, as reported by a member or inferred from the client's own
-// clock. A holder gives up its lock.
+// sessionExpired handles the expiry of a contender's lease, as reported by a member or inferred from the client's own
+// clock. If the contender holds the lock, it gives the lock up.
 func (c *Clients) sessionExpired(i int, e *event.Event) {
 	o := c.Ops[i]
 	c.updateContender(i, func(l *api.Contender) { l.SessionExpired = true })
@@ -56,7 +56,7 @@ func (c *Clients) abandon(i int, reason string, e *event.Event) {
 	c.failContender(i, reason, e)
 }
 
-// loseLock ends a holder whose client has learned that it lost the lock or leadership.
+// loseLock ends the operation of a lock holder or election leader whose client has learned that it lost that status.
 func (c *Clients) loseLock(i int, reason string, e *event.Event) {
 	l := c.updateContender(i, func(l *api.Contender) { l.State = api.LockLost })
 	c.Update(i, func(o *api.Op) { o.Err = reason })
@@ -87,7 +87,8 @@ func deletion(key string) *api.Delete {
 	return &api.Delete{DeleteOp: mvcc.DeleteOp{Key: []byte(key)}}
 }
 
-// onDeleted revokes the session's lease. If the deletion failed, that also deletes the key.
+// onDeleted handles the response to deleting a contender's key by revoking the contender's lease. If the deletion
+// failed, the revocation removes the key.
 func (c *Clients) onDeleted(i int, _ *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	c.cancel(o.Contender.KeepAliveOp)

@@ -102,7 +102,8 @@ func (c *Clients) WatchEvent(it *event.ScheduledEvent, e *event.Event) bool {
 	if o == nil || o.State != api.OpPending {
 		return false
 	}
-	if o.Caller.External() && o.LargerThan(largeResponse) { // already forwarded
+	// The earlier events have already been forwarded to the external client and need not be kept.
+	if o.Caller.External() && o.LargerThan(largeResponse) {
 		c.Update(i, func(o *api.Op) { o.Received = nil })
 	}
 	var events []mvcc.Event
@@ -127,8 +128,8 @@ func (c *Clients) WatchEvent(it *event.ScheduledEvent, e *event.Event) bool {
 // maxReceived is the maximum number of a watch's events that are kept for display.
 const maxReceived = 4096
 
-// receive appends a batch to o.Received. The slice can be shared with views and clones, so only its owner appends in
-// place.
+// receive appends a batch of watch events to o.Received. The slice can be shared with views and clones, so it is copied
+// first unless this copy of Clients owns it.
 func (c *Clients) receive(o *api.Op, b *watch.Response) {
 	if o.Owner != c.owner {
 		o.Received, o.Owner = append(o.Received[:len(o.Received):len(o.Received)], b.Events...), c.owner
@@ -161,7 +162,7 @@ func (c *Clients) stream(tag string) *api.Op {
 	return c.Ops[i]
 }
 
-// CheckStream returns an error unless tag names an operation that Cancel can end.
+// CheckStream returns an error unless tag names an active watch, keep-alive or observe operation.
 func (c *Clients) CheckStream(tag string) error {
 	if c.stream(tag) == nil {
 		return &errdefs.CommandError{Reason: errdefs.NoSuchStream, Text: tag}
@@ -179,8 +180,8 @@ func (c *Clients) Cancel(tag string, e *event.Event) {
 // reconnectDelay is how long a client waits before it tries the next member.
 const reconnectDelay = 100 * clock.Millisecond
 
-// Reconnect resumes a watch on the next member from its next revision. An external client gets a connection reset
-// instead.
+// Reconnect resumes a watch on the next member, starting at the first revision that the client has not received. The
+// watch of an external client gets a connection reset instead.
 func (c *Clients) Reconnect(id api.OpID, by uint64) {
 	o, i := c.Op(id)
 	if o == nil || o.State != api.OpPending {

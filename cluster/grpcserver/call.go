@@ -114,7 +114,8 @@ func externalAction(what string, calls ...api.RPC) control.Command {
 	return c
 }
 
-// cancel abandons a call. The session is only notified if the call has already left the queue.
+// cancel abandons a call whose client has stopped waiting. A call that is still queued is simply removed; otherwise the
+// session is told to cancel it.
 func (f *Server) cancel(c *call) {
 	c.gone.Store(true)
 	if f.queue.remove(c) {

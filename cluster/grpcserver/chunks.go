@@ -10,7 +10,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// A member returns a single response of any size. This file splits it where etcd sends chunks.
+// A simulated member always returns a single response, however large. This file splits such responses for the RPCs in
+// which etcd streams chunks.
 
 // snapshot implements Maintenance.Snapshot: it streams the database followed by its checksum.
 func (f *Server) snapshot(s grpc.ServerStream) error {
@@ -48,8 +49,8 @@ func (b *blobs) Write(data []byte) (int, error) {
 // firstKeys is the number of keys in the first chunk of a RangeStream (etcd's initialStreamChunkLimit).
 const firstKeys = 10
 
-// rangeStream implements KV.RangeStream. Chunks grow until they approach the maximum message size. The last one has the
-// header.
+// rangeStream implements KV.RangeStream. Chunks grow until they approach the maximum message size. Only the last chunk
+// carries the response header.
 func (f *Server) rangeStream(s grpc.ServerStream) error {
 	r := new(pb.RangeRequest)
 	if err := s.RecvMsg(r); err != nil {

@@ -41,7 +41,8 @@ func (l *listener) Accept() (net.Conn, error) {
 			l.port.owner.queue.signal()
 			return c, nil
 		}
-		_ = inner.Close() // never used
+		// The connection was never used, so an error from closing it does not matter.
+		_ = inner.Close()
 	}
 }
 
@@ -63,8 +64,8 @@ func (l *listener) keep(inner net.Conn) *conn {
 	return c
 }
 
-// freeze blocks or unblocks all writes. A paused process sends nothing, but the kernel still accepts connections and
-// data.
+// freeze blocks or unblocks writes on all connections of the listener. This models a paused process, which sends
+// nothing while the kernel still accepts connections and data for it.
 func (l *listener) freeze(paused bool) {
 	switch thaw := l.thaw.Load(); {
 	case paused && thaw == nil:
@@ -99,10 +100,11 @@ func (l *listener) alive() bool {
 type conn struct {
 	net.Conn
 	*listener
-	client   int
-	closed   chan struct{}
-	once     sync.Once
-	rpc      api.RPC // identifies it in Waiting until the HTTP/2 preface is sent
+	client int
+	closed chan struct{}
+	once   sync.Once
+	// rpc identifies the connection in the list of pending calls until the HTTP/2 preface is sent.
+	rpc      api.RPC
 	accepted time.Time
 
 	prefaceSent atomic.Bool

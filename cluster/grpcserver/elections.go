@@ -19,7 +19,8 @@ func (f *Server) campaign(ctx context.Context, r proto.Message) (proto.Message, 
 	return newMessage("CampaignResponse", header, newMessage("LeaderKey", p.name, p.key, p.createRev, p.lease)), nil
 }
 
-// asLeader executes an operation in a transaction if the leader key named by r still exists.
+// asLeader executes an operation in a transaction that succeeds only if the election's leader key, named by r, still
+// exists.
 func (f *Server) asLeader(
 	ctx context.Context, r proto.Message, do func(*lockKey) *pb.RequestOp,
 ) (*pb.TxnResponse, error) {
@@ -80,8 +81,8 @@ func (f *Server) observe(s grpc.ServerStream) error {
 	}
 }
 
-// observeOne streams the values of the leader in found, or of the next leader if there is none, until its key is
-// deleted.
+// observeOne streams the values that one election leader proclaims, until that leader's key is deleted. The leader is
+// the key in the range response found or, if the response is empty, the next key to be created.
 func (f *Server) observeOne(s grpc.ServerStream, queue *pb.RangeRequest, found *pb.RangeResponse) (failed error) {
 	var leader []byte
 	send := func(h *pb.ResponseHeader, kv *mvccpb.KeyValue) {

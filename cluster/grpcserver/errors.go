@@ -21,7 +21,7 @@ func asStatus(text string) error {
 	case apierr.ErrDeadlineExceeded:
 		return status.Error(codes.DeadlineExceeded, text)
 	case apierr.ErrTooManyRequests.Error(), apierr.ErrNotEnoughStartedMembers.Error():
-		// etcd sends these two without their codes
+		// etcd sends these two errors with the gRPC code Unknown instead of their own codes.
 		return status.Error(codes.Unknown, text)
 	}
 	if why, ok := strings.CutPrefix(text, apierr.ResourceExhaustedPrefix); ok {

@@ -55,8 +55,8 @@ const (
 
 var versionForm = regexp.MustCompile(`^(\d+\.\d+)(\.\d+([-+].*)?)?$`)
 
-// downgrade implements the VALIDATE action. In etcd it requires the root role and a quorum, so this sends two requests
-// that have the same requirements.
+// downgrade implements the VALIDATE action of Maintenance.Downgrade. In etcd the action requires the root role and a
+// quorum, so downgrade sends the member two ordinary requests that have the same requirements.
 func (f *Server) downgrade(ctx context.Context, r *pb.DowngradeRequest) (proto.Message, error) {
 	if _, err := f.roundTrip(ctx, &pb.HashKVRequest{}); err != nil {
 		return nil, err
@@ -76,7 +76,8 @@ func (f *Server) downgrade(ctx context.Context, r *pb.DowngradeRequest) (proto.M
 	return &pb.DowngradeResponse{Header: etcdctl.Header(read), Version: clusterVersion}, nil
 }
 
-// streamable rejects the requests that etcd's RangeStream does not support. The member only sees an ordinary Range.
+// streamable returns an error for a request that etcd's RangeStream does not support. The check is made here because
+// the member only sees an ordinary Range request.
 func streamable(r *pb.RangeRequest) error {
 	byKey := r.SortOrder == pb.RangeRequest_NONE ||
 		r.SortTarget == pb.RangeRequest_KEY && r.SortOrder == pb.RangeRequest_ASCEND
@@ -90,7 +91,8 @@ func streamable(r *pb.RangeRequest) error {
 	return nil
 }
 
-// Watch IDs are scoped to a gRPC stream, which members do not model, so the responses about IDs are produced here.
+// Watch IDs are scoped to a gRPC stream. Simulated members do not model streams, so this package itself produces the
+// responses that concern watch IDs.
 
 // header returns the ResponseHeader that the member would send now. It must be called on the session's goroutine.
 func (f *Server) header(id raft.ID) *pb.ResponseHeader {
@@ -122,8 +124,8 @@ var (
 	errNoLeaderKey    = status.Error(codes.Unknown, `"leader" field must be provided`)
 )
 
-// withUnknownCode resets the code of a handler's errors to Unknown, as happens in etcd's server, which gets them from
-// an embedded client.
+// withUnknownCode changes the gRPC code of a handler's errors to Unknown. etcd's Lock and Election services lose the
+// code in the same way, because they make their requests through an embedded client.
 func withUnknownCode(handle handler) handler {
 	return func(ctx context.Context, r proto.Message) (proto.Message, error) {
 		m, err := handle(ctx, r)

@@ -38,7 +38,8 @@ type lockKey struct {
 // defaultTTL is the TTL in seconds of the lease that etcd grants if the request has none.
 const defaultTTL = 60
 
-// acquire creates the contender's key unless its lease already has one, and waits until it is the oldest.
+// acquire creates the contender's key, unless one already exists for its lease, and waits until that key is the oldest
+// in the queue.
 func (f *Server) acquire(ctx context.Context, r proto.Message, value []byte) (*lockKey, *pb.ResponseHeader, error) {
 	p := &lockKey{name: field(r, "name").Bytes(), lease: field(r, "lease").Int()}
 	if p.lease == 0 {
@@ -69,8 +70,8 @@ func (f *Server) acquire(ctx context.Context, r proto.Message, value []byte) (*l
 	return p, done.Header, err
 }
 
-// ifOwned returns a transaction that executes then if the key's create revision is p.createRev, and otherwise the other
-// operations. A missing key has create revision 0.
+// ifOwned returns a transaction that compares the key's create revision with p.createRev. The parameter then is its
+// success branch, and otherwise is its failure branch. A missing key has create revision 0.
 func (p *lockKey) ifOwned(then *pb.RequestOp, otherwise ...*pb.RequestOp) *pb.TxnRequest {
 	made := &pb.Compare{
 		Key: p.key, Target: pb.Compare_CREATE, TargetUnion: &pb.Compare_CreateRevision{CreateRevision: p.createRev},

@@ -17,9 +17,9 @@ import (
 	"etcdscope/raft"
 )
 
-// Ports returns a function for Options.Listen that listens on host. Member 1 uses port first. If that is EtcdPort,
-// members 2 and 3 use 22379 and 32379 as in etcd's examples; otherwise ports are consecutive. If first is 0, the system
-// picks a port for each member, which is reused after restarts.
+// Ports returns a function for Options.Listen that listens on host. The parameter first is the port of member 1. If it
+// is EtcdPort, members 2 and 3 use 22379 and 32379 as in etcd's examples; otherwise ports are consecutive. If first is
+// 0, the system picks a port for each member, and the member keeps that port across restarts.
 func Ports(host string, first int) func(raft.ID) (net.Listener, error) {
 	chosen := map[raft.ID]int{}
 	return func(id raft.ID) (net.Listener, error) {
@@ -123,7 +123,8 @@ func (p *port) close() {
 	p.listener, p.server = nil, nil
 }
 
-// url returns the member's URL for a client that reached this machine at the local address reached, which may be nil.
+// url returns the member's client URL. reached is the local address through which the requesting client connected to
+// this machine, or nil if unknown.
 func (p *port) url(reached net.Addr) string {
 	addr := p.addr.Load()
 	if addr == nil {

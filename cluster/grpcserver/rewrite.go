@@ -14,7 +14,7 @@ import (
 // rewriteState tracks the recovery from a rewrite of history.
 type rewriteState struct {
 	pending  bool  // whether a restore is pending; all ports stay closed until then
-	restored int64 // revision of the last restore, until Restored returns it
+	restored int64 // revision of the last restore, or 0 once it has been reported
 }
 
 // handleRewrite closes all connections and restores the cluster if history that a client has observed was rewritten.
@@ -39,19 +39,20 @@ func (f *Server) handleRewrite() error {
 	return err
 }
 
-// WouldDisconnect reports whether c would rewrite history that external clients have observed, which closes their
-// connections.
+// WouldDisconnect reports whether the command c would rewrite history that external clients have observed. Such a
+// rewrite closes the connections of all clients.
 func (f *Server) WouldDisconnect(c *command.Call) bool { return f.s.RewritesExternalHistory(c) }
 
-// Restored returns the revision at which the cluster was restored after a rewrite of history. Later calls return 0
-// until the next restore.
+// Restored returns and clears the revision at which the cluster was last restored after a rewrite of history. It
+// returns 0 if there has been no restore since the previous call.
 func (f *Server) Restored() (revision int64) {
 	revision, f.rewrite.restored = f.rewrite.restored, 0
 	return revision
 }
 
-// BeforeCommand must be called before executing the user's command c. If c would rewrite observed history, it forks and
-// restores first, because a later restore would undo the command.
+// BeforeCommand must be called before executing the user's command c. If c would rewrite history that external clients
+// have observed, BeforeCommand forks the session and restores the cluster first, because restoring it afterwards would
+// undo the command.
 func (f *Server) BeforeCommand(c *command.Call) error {
 	if c.Command != nil && f.s.Pos() < f.s.End() && f.WouldDisconnect(c) && f.callers.active() {
 		if err := f.s.Fork(""); err != nil {

@@ -34,7 +34,7 @@ type Server struct {
 	lastRPC atomic.Int64 // ID of the latest call
 	busy    sync.WaitGroup
 	tasks   chan func()     // functions passed to Do
-	ended   <-chan struct{} // closed when Run can no longer execute them
+	ended   <-chan struct{} // closed once Run has stopped executing tasks
 	end     func()
 
 	ports   atomic.Pointer[[]*port] // indexed by member ID minus 1; handlers read the addresses
@@ -114,7 +114,7 @@ func (f *Server) admit(c *call) {
 	}
 }
 
-// onResponse forwards a response from the session to its call.
+// onResponse forwards a response from the session to the call that is waiting for it.
 func (f *Server) onResponse(o *api.Op) {
 	c := f.pending[o.ID]
 	if o.State != api.OpPending {

@@ -9,16 +9,17 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// While a client is connected, virtual time never runs faster than the wall clock, by which the client renews its
-// leases. It can run slower and does not catch up afterward.
+// While an external client is connected, virtual time never runs faster than the wall clock, because the client renews
+// its leases by the wall clock. Virtual time may run slower, and it does not catch up afterward.
 
 const (
 	// maxJump is the most virtual time that a user's step can advance after the cluster has been stopped.
 	maxJump = clock.Second
-	// reserve is the virtual time held back until after queued requests are admitted. They complete within it, which
-	// avoids microsecond sleeps that the OS cannot provide.
+	// reserve is the part of each time advance that is held back until the queued requests have been admitted. The
+	// requests then complete within the same advance, so Run needs no microsecond sleeps, which the OS cannot provide.
 	reserve = 2 * clock.Millisecond
-	// maxStall is how late Run may wake up. Any further delay is treated as the host being suspended, and skipped.
+	// maxStall is the longest delay in waking up that Run makes up for. Any further delay is taken to mean that the host
+	// was suspended, and does not advance virtual time.
 	maxStall = 100 * time.Millisecond
 	// maxSleep is how long Run sleeps if no event is scheduled.
 	maxSleep = 500 * time.Millisecond
@@ -33,7 +34,8 @@ type pace struct {
 	at      time.Time // when horizon was computed
 }
 
-// updateHorizon sets the session's horizon from the elapsed wall time.
+// updateHorizon uses the elapsed wall time to set the session's horizon, the virtual time beyond which commands may not
+// advance.
 func (f *Server) updateHorizon() {
 	p, now := &f.pace, time.Now()
 	if f.s.Pos() == f.s.End() || p.at.IsZero() {
@@ -50,7 +52,8 @@ func (f *Server) updateHorizon() {
 	}
 }
 
-// Connected reports whether a client is connected or reconnecting, in which case time must not outrun the wall clock.
+// Connected reports whether an external client is connected or reconnecting. While one is, virtual time must not run
+// faster than the wall clock.
 func (f *Server) Connected() bool { return f.callers.active() }
 
 // Run takes ownership of the session and advances it in step with the wall clock until ctx is done or the session
@@ -109,8 +112,8 @@ func (f *Server) sleepTime() time.Duration {
 // ErrClosed is returned by Do after the session has failed or the Server was closed.
 var ErrClosed = errors.New("the server is closed")
 
-// Do calls do on Run's goroutine and waits for it. It is safe for concurrent use. When it returns, the ports match the
-// members' state.
+// Do runs the given function on Run's goroutine and waits for it to return. By the time Do returns, the client ports
+// have been opened or closed to match the members' state. Do is safe for concurrent use.
 func (f *Server) Do(do func(*session.Session) error) error {
 	done := make(chan error, 1)
 	order := func() {

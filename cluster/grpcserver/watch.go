@@ -122,7 +122,8 @@ func (w *watchStream) create(r *pb.WatchCreateRequest) error {
 	return err
 }
 
-// begin queues the request for a watch. first converts its first response into a notification.
+// begin queues the request that creates a watch. The function first converts the member's first response into a
+// notification for the outbox.
 func (w *watchStream) begin(one *watcher, r *pb.WatchCreateRequest, first func(*api.Op) notification) (err error) {
 	w.made++
 	if one.call, err = w.owner.prepare(w.ctx, api.RPC{ID: w.rpc.ID, Watch: w.made}, r); err != nil {
@@ -197,7 +198,8 @@ func (w *watchStream) close() {
 	}})
 }
 
-// watchFor runs an internal watch and calls see with each response until see returns true.
+// watchFor runs a watch on behalf of the Lock or Election service. It passes each response to the callback see, until
+// the callback returns true.
 func (f *Server) watchFor(ctx context.Context, r *pb.WatchCreateRequest, see func(*pb.WatchResponse) bool) error {
 	w := f.newWatchStream(ctx)
 	defer w.close()

@@ -10,8 +10,9 @@ import (
 	"etcdscope/cluster/etcdctl"
 )
 
-// A stream is reported to the member as slow when its outbox reaches lagging responses, and as fast again at caughtUp.
-// In between, the member buffers the events, as etcd does.
+// Thresholds for the number of responses in a stream's outbox. When the number rises to lagging, the member is told
+// that the client is slow and starts buffering events, as etcd does. When the number falls to caughtUp, the member
+// resumes sending.
 const (
 	lagging  = 128
 	caughtUp = 8
@@ -62,7 +63,7 @@ func (w *watchStream) pop() (n notification, ok bool) {
 	return n, true
 }
 
-// send passes the responses in the outbox to the function to until the stream ends.
+// send takes responses from the outbox and passes each to the given callback, until the stream ends.
 func (w *watchStream) send(to func(*pb.WatchResponse, *watcher) error) error {
 	for {
 		n, ok := w.pop()
@@ -87,7 +88,8 @@ func (w *watchStream) send(to func(*pb.WatchResponse, *watcher) error) error {
 	}
 }
 
-// responses returns the messages for n. An error ends the stream.
+// responses converts the notification n into the messages to send to the client. If it returns an error, the stream
+// must end.
 func (n *notification) responses() ([]*pb.WatchResponse, error) {
 	if n.own != nil {
 		return []*pb.WatchResponse{n.own}, nil

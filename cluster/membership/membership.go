@@ -134,8 +134,8 @@ func (c *Cluster) IsReadyToPromoteMember() bool {
 	return started+1 >= (members+1)/2+1
 }
 
-// validate checks one change (etcd: ValidateConfigurationChange). It runs at apply time, so the result is the same on
-// every member.
+// validate returns an error if a single membership change is invalid (etcd: ValidateConfigurationChange). It runs at
+// apply time, so the result is the same on every member.
 func (c *Cluster) validate(x raft.ConfChangeSingle, ctx *ConfigChangeContext) error {
 	id := uint64(x.Node)
 	existing := c.Member(id)
@@ -202,7 +202,7 @@ func (c *Cluster) Prune(conf raft.ConfState) {
 	}
 }
 
-// apply makes one change, which must be valid.
+// apply updates the membership with a single change, which must have passed validate.
 func (c *Cluster) apply(x raft.ConfChangeSingle, ctx *ConfigChangeContext) {
 	id := uint64(x.Node)
 	switch {

@@ -67,8 +67,9 @@ func (s *Server) Member(id raft.ID) *mvcc.Member { return s.state.cluster.Member
 // IsIDRemoved reports whether this server knows that a member has been removed.
 func (s *Server) IsIDRemoved(id raft.ID) bool { return s.state.cluster.IsIDRemoved(id) }
 
-// HasPublished reports whether this server knows the client URLs of a member. A member publishes them once it knows a
-// leader. Unlike in etcd, initial members need no log entry for this: they count as published after the first election.
+// HasPublished reports whether this server knows the client URLs of a member. A member publishes its URLs once it knows
+// a leader. Unlike in etcd, initial members need no log entry to do so: they count as published after the first
+// election.
 func (s *Server) HasPublished(id raft.ID) bool {
 	m, bootstrapTerm := s.Member(id), raft.Term(0)
 	if s.dir.bootstrapsLog() {

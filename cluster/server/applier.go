@@ -159,8 +159,9 @@ func (a *applierV3) deleteRange(r *pb.DeleteRangeRequest, e *event.Event) *api.R
 	return &api.Response{Rev: a.state.kv.Revision(), Count: deleted, Prev: prev}
 }
 
-// txn executes a transaction. Up to etcd 3.6, a member with no waiting client skipped the reads, and so could apply a
-// transaction that another member rejected because of a read. Disabling the rule restores that behavior.
+// txn executes a transaction. Up to etcd 3.6, a member with no client waiting for the result skipped the transaction's
+// reads. That member could then apply a transaction that another member rejected because a read failed. Disabling the
+// corresponding safety rule reproduces this bug.
 func (a *applierV3) txn(r *mvcc.TxnRequest, id uint64, e *event.Event) *api.Response {
 	if !a.ruleOn(config.RuleTxnChecks) && !a.proposer.isRegistered(id) {
 		r = r.WithoutReads()

@@ -21,7 +21,7 @@ type applyLoop struct {
 	committed     []raft.Entry // not yet applied
 	scheduled     bool         // whether an Apply task is pending
 	confChangeSeq uint64       // sequence number of the last Ready that committed a configuration change
-	commitEvent   uint64       // the event that last added to committed
+	commitEvent   uint64       // ID of the event that last queued committed entries
 }
 
 // applyRaft is the part of raftNode that the applyLoop uses.
@@ -66,12 +66,13 @@ func (a *applyLoop) schedule() {
 	a.after(a.config.Timing.Apply, task)
 }
 
-// confChangeMustWait reports whether the next entry is a configuration change that must wait for the WAL.
+// confChangeMustWait reports whether the next entry is a configuration change that must not be applied until the WAL
+// has been synced.
 //
-// If it were applied first, a power loss could leave the new voters in the backend while dropping log entries that
-// those voters have. They would reject this member's vote requests, and would not campaign either, because they do not
-// know yet that they are voters. No leader could ever be elected. etcd instead restarts with the configuration from its
-// log.
+// If the change were applied first, a power loss could leave the new voters in this member's backend while dropping log
+// entries that those voters have. The new voters would reject this member's vote requests, and would not campaign
+// either, because they do not know yet that they are voters. No leader could ever be elected. etcd avoids the problem
+// by restarting with the configuration from its log.
 func (a *applyLoop) confChangeMustWait() bool {
 	return isConfChange(a.committed[0]) && a.raft.hasUnsyncedEntries(a.confChangeSeq)
 }

@@ -29,7 +29,7 @@ func (a *authServer) inject(v *env, r raftInterface, sm *stateMachine, p *propos
 	a.env, a.raft, a.state, a.proposer, a.batch = v, r, sm, p, batch
 }
 
-// authenticate checks the password of a login and proposes a token.
+// authenticate checks the password of an Authenticate request and proposes an entry that issues an auth token.
 func (a *authServer) authenticate(req *api.Request, e *event.Event) {
 	revision, err := a.state.auth.CheckPassword(req.Caller.User, req.Password)
 	p := proposal{Request: req, id: a.nextRequestID(), authRevision: revision}

@@ -21,7 +21,7 @@ type autoCompactor struct {
 	nextRun     clock.Time // 0 if no run is scheduled
 	revisions   []int64    // in periodic mode, the revision at each recent run, oldest first; copy-on-write
 	lastRev     int64      // revision of the last proposed compaction, or 0
-	lastSuccess clock.Time // local time of that proposal, or of the start
+	lastSuccess clock.Time // local time of the last proposal, or of startup
 }
 
 func (c *autoCompactor) inject(v *env, r raftInterface, sm *stateMachine, p *proposer) {

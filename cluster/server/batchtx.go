@@ -64,8 +64,11 @@ func (b *batchTx) startCommit(e *event.Event) bool {
 	return true
 }
 
-// finishCommit performs the bbolt commit, and reports whether it released the lock. A member that dies earlier restarts
-// from the previous commit. A batch is a single transaction unless a rule is disabled; then it takes further steps.
+// finishCommit performs the bbolt commit and reports whether it released the backendLock. If the member crashes before
+// this call, it restarts from the previous commit.
+//
+// A batch is normally one bbolt transaction. With certain safety rules disabled it is split into several, and
+// finishCommit keeps the lock and schedules itself again until the last one is done.
 func (b *batchTx) finishCommit(e *event.Event) (unlocked bool) {
 	kv := b.state.kv
 	pending := kv.Pending()

@@ -82,7 +82,7 @@ func (d *DataDir) create() error {
 	return log.Sync()
 }
 
-// recreate is like create for a member whose disk has been wiped.
+// recreate creates the WAL and the backend for a member whose disk has been wiped.
 func (d *DataDir) recreate() error {
 	if err := d.backend.Close(); err != nil {
 		return err
@@ -133,8 +133,9 @@ func (d *DataDir) writeBootstrapEntries(log *wal.WAL) error {
 	return err
 }
 
-// writeInitialMembers writes the initial configuration directly to a new backend. Members that join later get it too,
-// because it is not in the log.
+// writeInitialMembers writes the initial configuration directly to a new backend, for a cluster whose log has no
+// bootstrap entries. Members that join later need this too, because they cannot learn the initial configuration from
+// the log.
 func (d *DataDir) writeInitialMembers() error {
 	kv, err := mvcc.Open(d.backend)
 	if err != nil {

@@ -48,7 +48,7 @@ func (c *compactor) newResponse(compacted int64) *api.Response {
 	return &api.Response{Rev: c.state.kv.Revision(), Result: api.Result{Compacted: compacted}}
 }
 
-// reset is called after the backend has been replaced. It resumes any compaction that is unfinished in the new one.
+// reset is called after the backend has been replaced. It resumes any compaction that is unfinished in the new backend.
 func (c *compactor) reset(cause uint64) {
 	c.physical = nil
 	c.schedule(cause)

@@ -151,8 +151,8 @@ func (c *clusterServer) connectedToQuorumSince(since clock.Time) bool {
 	return c.numConnectedSince(members, since) >= len(members)/2+1
 }
 
-// confChange builds the configuration change for req. As in etcd, it concerns one member, whose attributes are in the
-// context as JSON. MemberSet is the exception.
+// confChange builds the configuration change for req. As in etcd, a change concerns a single member, whose attributes
+// are stored as JSON in the change's context. Only a MemberSet request can change several members at once.
 func (c *clusterServer) confChange(req *api.Request, requestID uint64) raft.ConfChange {
 	var ctx membership.ConfigChangeContext
 	change := raft.ConfChangeSingle{Type: raft.ConfChangeRemoveNode}
@@ -200,8 +200,9 @@ func (c *clusterServer) jointConfChange(set *api.MemberSet, requestID uint64) ra
 
 // applyConfChange applies a committed configuration change, and returns its request ID and response.
 //
-// Validation is deterministic, so all members reject the same changes. Raft is then given a change for raft.None, which
-// has no effect. The membership and the backend are updated only if Raft accepts the whole change.
+// Validation is deterministic, so all members reject the same changes. In place of a rejected change, Raft is given a
+// change for raft.None, which has no effect. The membership and the backend are updated only if Raft accepts the whole
+// change.
 func (c *clusterServer) applyConfChange(entry *raft.Entry, e *event.Event) (uint64, *api.Response) {
 	cc, err := raft.DecodeConfChange(entry.Type, entry.Data)
 	if err != nil {
@@ -230,9 +231,11 @@ func (c *clusterServer) applyConfChange(entry *raft.Entry, e *event.Event) (uint
 	return requestID, resp
 }
 
-// handleRemovals disconnects the removed members that are not in removedBefore. They redial and learn that they have
-// been removed. If this member was removed, it stops after ten heartbeat intervals, which gives its last messages time
-// to go out; usually a peer tells it sooner.
+// handleRemovals disconnects newly removed members, that is, those not listed in removedBefore. When such a member
+// reconnects, it learns that it has been removed.
+//
+// If this member itself was removed, it stops after ten heartbeat intervals, so that its last messages can still be
+// sent. Usually a peer's rejection stops it sooner.
 func (c *clusterServer) handleRemovals(removedBefore []uint64, e *event.Event) {
 	for _, id := range c.state.cluster.Removed {
 		if !slices.Contains(removedBefore, id) && raft.ID(id) != c.id && c.rejectsPeer(raft.ID(id)) {

@@ -7,7 +7,7 @@ import (
 	"etcdscope/raft"
 )
 
-// SetRules switches to a configuration that differs from the current one in its safety rules.
+// SetRules replaces the member's configuration with one in which different safety rules are enabled.
 func (s *Server) SetRules(cfg *config.Config) {
 	s.config = cfg
 	if !s.up {
@@ -24,7 +24,7 @@ func (s *Server) SetRules(cfg *config.Config) {
 	s.dirty = true
 }
 
-// SetFlags switches to a configuration that differs from the current one in its flags, and reschedules periodic tasks.
+// SetFlags replaces the member's configuration with one that has different etcd flags, and reschedules periodic tasks.
 func (s *Server) SetFlags(cfg *config.Config, cause uint64) {
 	s.config, s.dirty = cfg, true
 	if !s.up {

@@ -28,8 +28,8 @@ type corruptionChecker struct {
 	initial bool                      // whether checks[periodicCheck] is the check at startup
 }
 
-// checkKind selects what a check compares. A CorruptCheck task carries it in its Op field: as is to start a check, and
-// plus numCheckKinds for the check's timeout.
+// checkKind selects which hashes a corruption check compares. It is stored in the Op field of a CorruptCheck task: the
+// value kind starts a check, and kind+numCheckKinds signals that the check has timed out.
 type checkKind int
 
 const (
@@ -155,7 +155,7 @@ func (c *corruptionChecker) localHash(kind checkKind) (hash mvcc.RevisionHash, o
 	return hashes[len(hashes)-1], true
 }
 
-// requestPeerHashes asks every peer for its hash at the revision of local.
+// requestPeerHashes asks every peer for its hash at the same revision as this member's own hash.
 func (c *corruptionChecker) requestPeerHashes(local mvcc.RevisionHash, cause uint64) *hashCheck {
 	check := &hashCheck{local: local, cause: cause}
 	for _, m := range c.state.cluster.Members {
@@ -203,8 +203,8 @@ func (c *corruptionChecker) receiveHash(task *event.Task, e *event.Event) bool {
 	return false
 }
 
-// timeout continues a check without the peers that have not responded. If the check was waiting for its read index
-// instead, it is abandoned.
+// timeout handles the deadline of a corruption check. If the check is waiting for peers, it continues without those
+// that have not responded. If it is waiting for its read index, it is abandoned.
 func (c *corruptionChecker) timeout(kind checkKind, cause uint64, e *event.Event) bool {
 	check := c.checks[kind]
 	if check == nil || check.cause != cause {
@@ -278,7 +278,8 @@ func (h *hashCheck) firstMismatch(revision, compactRevision int64) (raft.ID, boo
 }
 
 // minority returns the members whose hash differs from that of a majority of the cluster (etcd: CompactHashCheck). If
-// hashes differ and none has a majority, no member can be blamed and the result is raft.None alone.
+// the hashes differ and none has a majority, the corrupt member cannot be identified, and the result contains only
+// raft.None.
 func (h *hashCheck) minority(self raft.ID, clusterSize int) (ids []raft.ID) {
 	all := append(h.comparablePeers(), peerHash{member: self, hash: h.local})
 	count := func(hash uint32) (n int) {

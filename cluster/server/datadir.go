@@ -30,7 +30,9 @@ type DataDir struct {
 	used         bool    // whether a member has run on these files
 	tornWrite    bool    // whether the last power loss tore a write
 
-	stopped *stoppedProcess // for observers; nil unless a process has ended on these files and none has started since
+	// stopped describes, for display, the last process that ran on these files. It is nil while a process is running, and
+	// before the first one has ended.
+	stopped *stoppedProcess
 }
 
 // snapDB is a database that was received from the leader and has not been installed yet (etcd: NNN.snap.db).
@@ -124,7 +126,8 @@ func (d *DataDir) removeSnapDBsThrough(index raft.Index) {
 	d.snapDBs = slices.DeleteFunc(slices.Clone(d.snapDBs), func(s snapDB) bool { return s.index <= index })
 }
 
-// poweroff discards what has not been synced. tear picks the sectors of the last write that survive, and may be nil.
+// poweroff discards all writes that have not been synced. The random source tear picks the sectors of the last write
+// that survive; if tear is nil, none do.
 func (d *DataDir) poweroff(tear func(n int) int) error {
 	d.tornWrite = d.disk.Poweroff(tear)
 	if d.backend == nil {
@@ -200,8 +203,8 @@ func (s *Server) DetachDataDir() *DataDir {
 	return &original
 }
 
-// FinishDataDirSwap closes the original data directory if the member has started on the new one. Otherwise it gives the
-// original back to the member.
+// FinishDataDirSwap completes a swap begun by DetachDataDir. If the member has started on the new data directory, the
+// original directory is closed. Otherwise the member gets the original back.
 func (s *Server) FinishDataDirSwap(original *DataDir) error {
 	if s.up {
 		return original.close()

@@ -73,7 +73,7 @@ func (d *defragmenter) block(req *api.Request) bool {
 	return true
 }
 
-// step copies the next rows. After the last ones, the copy replaces the backend.
+// step copies the next batch of rows to the new file. Once all rows are copied, the new file replaces the backend.
 func (d *defragmenter) step(e *event.Event) bool {
 	run := d.run
 	if run == nil {
@@ -104,8 +104,8 @@ func (d *defragmenter) step(e *event.Event) bool {
 	return true
 }
 
-// scheduleStep schedules the next step. Each step of a large copy is a commit, which a slow disk delays. A small copy
-// has only one commit, and start has already accounted for it.
+// scheduleStep schedules the next step of a defragmentation. For a large backend every step ends in a commit, so a slow
+// disk delays every step. A small backend needs only one commit, whose delay is added by the start method.
 func (d *defragmenter) scheduleStep(op api.OpID, cause uint64) {
 	delay := d.config.Timing.Fsync
 	if d.run.rowsPerStep >= mvcc.DefragBatch {
@@ -122,7 +122,8 @@ func (d *defragmenter) finish(resp *api.Response, e *event.Event) {
 	d.handler.defragFinished(run.blocked, e)
 }
 
-// cancel drops a blocked request. The defragmentation itself cannot be canceled.
+// cancel drops a request that is waiting for the defragmentation to finish. The defragmentation itself cannot be
+// canceled.
 func (d *defragmenter) cancel(op api.OpID) {
 	if d.run != nil {
 		d.run.blocked = withoutRequest(d.run.blocked, op)

@@ -12,7 +12,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// diskFaultKinds maps commands to the lasting faults that they inject. Commands that take effect at once map to 0.
+// diskFaultKinds maps each disk fault command to the persistent fault that it injects. Commands with only a one-time
+// effect map to 0.
 var diskFaultKinds = [...]disk.FaultKind{
 	fault.DiskFill:       disk.Full,
 	fault.DiskFsyncError: disk.SyncError,

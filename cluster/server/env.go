@@ -51,8 +51,8 @@ func (v *env) afterLocal(d clock.Time, task event.Task) clock.Time {
 	return at
 }
 
-// timerFired reports whether the deadline *at has been reached, and clears it if so. Tasks cannot be canceled, so a
-// periodic task uses this check to detect that it has been rescheduled.
+// timerFired reports whether the deadline *at has been reached, and clears the deadline if so. Scheduled tasks cannot
+// be canceled, so a periodic task calls timerFired to detect that a later schedule has superseded it.
 func (v *env) timerFired(at *clock.Time) bool {
 	if *at == 0 || *at > v.now() {
 		return false
@@ -84,8 +84,8 @@ func (v *env) resetConnection(req *api.Request, unknown bool, cause uint64) {
 	v.host.Respond(req.ID, &api.Response{Err: apierr.ErrConnReset, OutcomeUnknown: unknown}, cause)
 }
 
-// onBehalfOf runs f with e attributed to the client request op. Afterwards it restores the previous attribution, if
-// there was one.
+// onBehalfOf calls f while the event e is attributed to the client request op. If e was attributed to another request
+// before, that attribution is restored afterwards.
 func onBehalfOf(op api.OpID, e *event.Event, f func()) {
 	previous := e.Op
 	e.Op = op

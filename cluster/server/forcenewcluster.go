@@ -9,7 +9,8 @@ import (
 )
 
 // forceNewCluster implements --force-new-cluster (etcd: bootstrapWALFromSnapshot). It drops the entries that are not
-// known to be committed, and appends committed entries that remove all other members. It updates both the WAL and log.
+// known to be committed, and appends committed entries that remove all other members. Both the WAL and the in-memory
+// log are updated.
 func forceNewCluster(self raft.ID, w *wal.WAL, log *wal.Recovered, consistentIndex raft.Index) error {
 	base := log.Snapshot.Index
 	commit := max(log.HardState.Commit, consistentIndex, base)

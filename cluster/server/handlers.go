@@ -10,7 +10,7 @@ import (
 // This file implements the handler interfaces through which components notify each other. The order of the calls in
 // each method determines the order of events, and so is part of the recorded histories.
 
-// updateLeadership implements raftReadyHandler.
+// updateLeadership notifies the other components that the leader has changed. It implements raftReadyHandler.
 func (s *Server) updateLeadership(previous raft.ID, e *event.Event) {
 	if previous == s.id {
 		s.leases.demote(e)
@@ -26,7 +26,8 @@ func (s *Server) entriesCommitted(entries []raft.Entry, readySeq uint64, e *even
 	s.applyLoop.schedule()
 }
 
-// readIndexConfirmed implements raftReadyHandler. Each component recognizes its own requests by their ID.
+// readIndexConfirmed passes the result of a ReadIndex request to every component that makes such requests; each
+// recognizes its own by the request ID. It implements raftReadyHandler.
 func (s *Server) readIndexConfirmed(rs raft.ReadState, e *event.Event) {
 	s.reads.confirm(rs, e)
 	s.expirer.confirm(rs, e)

@@ -17,7 +17,7 @@ func (s *Server) HashInto(h *hashing.Hasher) {
 		h.Uint(uint64(s.restore.next))
 	}
 	if s.dir.backend != nil && s.dir.backend.HasLostCommits() {
-		h.Uint(3) // distinct from the two values of Flag
+		h.Uint(3) // 3 differs from both values that Flag hashes
 	}
 	h.Uint(uint64(s.clock.Rate) ^ uint64(s.clock.Base)<<16 ^ uint64(s.clock.Since)<<32)
 	for i := range s.dir.snapDBs {
@@ -30,7 +30,7 @@ func (s *Server) HashInto(h *hashing.Hasher) {
 	}
 }
 
-// hashReplication hashes the state on the path from the inbox to the store.
+// hashReplication hashes the state that an entry passes through, from the inbox of Raft messages to the MVCC store.
 func (p *process) hashReplication(h *hashing.Hasher) {
 	h.Raft(p.raft.status())
 	h.Uint(p.state.kv.Hash())

@@ -13,7 +13,7 @@ type Host interface {
 	// Now returns the simulation time. The server's local clock may differ from it.
 	Now() clock.Time
 	// Schedule arranges for task to be passed to Server.Do at the given time. The server may have restarted by then, so
-	// the Host must first check Server.Expects.
+	// the Host must first check Server.IsTaskValid.
 	Schedule(at clock.Time, task event.Task)
 	// Send sends a Raft message, which the receiving Host passes to Server.Deliver.
 	Send(msg *transport.Message, e *event.Event)

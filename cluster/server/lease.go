@@ -106,8 +106,8 @@ func (l *leaseServer) applyCheckpoint(r *pb.LeaseCheckpointRequest, e *event.Eve
 	return l.state.newResponse()
 }
 
-// promote makes the leader's lessor primary. It is called for a no-op entry, after which the leader has applied
-// everything that was committed in earlier terms.
+// promote makes the leader's lessor primary, so that it starts tracking lease expiry. It is called when the leader
+// applies its no-op entry, by which time everything committed in earlier terms has been applied.
 func (l *leaseServer) promote(e *event.Event) {
 	if !l.raft.isLeader() {
 		return
@@ -176,7 +176,8 @@ func (l *leaseServer) relayResponse(task *event.Task, e *event.Event) {
 	l.host.Respond(task.Op, resp, e.ID)
 }
 
-// retryLater makes the member from, which may be this one, send req again after LeaseRetryInterval.
+// retryLater asks the member that received req from the client to send it again after LeaseRetryInterval. That member,
+// from, may be the local one.
 func (l *leaseServer) retryLater(req *api.Request, from raft.ID, e *event.Event) {
 	e.Note.Code = event.LeadershipUnconfirmed
 	l.host.SendToPeer(from, retryTask(req, e))
@@ -216,8 +217,8 @@ func (l *leaseServer) serveQuery(q *leaseQuery, e *event.Event) {
 	}
 }
 
-// mustWaitForApply reports whether the leader must first apply the entries that were committed when q arrived. It need
-// not if its own client renews an existing lease (etcd: FastLeaseKeepAlive).
+// mustWaitForApply reports whether the leader, before serving q, must apply the entries that were committed when q
+// arrived. No wait is needed if a client connected to the leader renews an existing lease (etcd: FastLeaseKeepAlive).
 func (l *leaseServer) mustWaitForApply(q *leaseQuery) bool {
 	fast := isRenewal(q.Request) && q.from == l.id && l.state.lessor.Exists(q.LeaseID())
 	last := l.backlog.lastQueuedIndex()
@@ -272,13 +273,14 @@ func (l *leaseServer) newResponse(id lease.ID) *api.Response {
 	return &api.Response{Rev: l.state.kv.Revision(), Result: api.Result{Lease: &api.LeaseResult{ID: id}}}
 }
 
-// park makes a query wait. It replaces an earlier attempt of the same request, so the client gets only one response.
+// park queues a lease query that the leader cannot serve yet. The query replaces any earlier attempt of the same
+// request, so that the client gets only one response.
 func (l *leaseServer) park(q *leaseQuery) {
 	l.unpark(func(other *leaseQuery) bool { return other.ID == q.ID && other.from == q.from })
 	l.parked = append(l.parked, *q)
 }
 
-// unpark removes and returns the parked queries that match.
+// unpark removes the waiting lease queries that satisfy the given predicate and returns them.
 func (l *leaseServer) unpark(match func(*leaseQuery) bool) (matched []leaseQuery) {
 	var rest []leaseQuery
 	for i := range l.parked {
@@ -294,7 +296,7 @@ func (l *leaseServer) unpark(match func(*leaseQuery) bool) (matched []leaseQuery
 	return matched
 }
 
-// serveParked retries the parked queries that match.
+// serveParked retries the waiting lease queries that satisfy the given predicate.
 func (l *leaseServer) serveParked(match func(*leaseQuery) bool, e *event.Event) {
 	for _, q := range l.unpark(match) {
 		l.serveQuery(&q, e)

@@ -27,8 +27,9 @@ type leaseExpirer struct {
 	expired   []lease.ID // found expired, but not yet proposed
 	revoking  []lease.ID // proposed, but not yet applied
 
-	leadershipCheck     uint64 // ID of the ReadIndex request that confirms leadership, or 0
-	leadershipConfirmed bool   // whether it has succeeded; consumed by the next batch of revocations
+	leadershipCheck uint64 // ID of the ReadIndex request that confirms leadership, or 0
+	// leadershipConfirmed is set when that ReadIndex request succeeds, and cleared by the next batch of revocations.
+	leadershipConfirmed bool
 }
 
 // messageQueue reports whether Raft messages are waiting to be processed.
@@ -36,7 +37,8 @@ type messageQueue interface {
 	hasMessages() bool
 }
 
-// localRevoker revokes leases without going through the log. It is used only if the rule against that is disabled.
+// localRevoker revokes leases without going through the log. This is unsafe, and happens only if the safety rule that
+// forbids it is disabled.
 type localRevoker interface {
 	revokeLocally(ids []lease.ID, e *event.Event)
 }
@@ -62,10 +64,12 @@ func (x *leaseExpirer) expiring() []lease.ID { return slices.Concat(x.revoking, 
 // reset forgets all leases after the lessor has been replaced.
 func (x *leaseExpirer) reset() { x.expired, x.revoking, x.nextCheck = nil, nil, 0 }
 
-// demote handles a loss of leadership. As in etcd, the list of expired leases survives; ensureLeadership discards it.
+// demote handles a loss of leadership. As in etcd, the list of expired leases is kept for now; ensureLeadership
+// discards the list later.
 func (x *leaseExpirer) demote(cause uint64) {
 	x.revoking, x.leadershipCheck, x.leadershipConfirmed = nil, 0, false
-	x.reschedule(cause) // followers track expiry too if that rule is disabled
+	// With a safety rule disabled, followers also track lease expiry.
+	x.reschedule(cause)
 }
 
 // reschedule replaces the scheduled check.
@@ -126,7 +130,8 @@ func (x *leaseExpirer) check(e *event.Event) bool {
 	return true
 }
 
-// revoked is called when a revocation has been applied, which makes room for the next proposal.
+// revoked is called when the revocation of a lease has been applied. Pending revocations are limited in number, so
+// another one can now be proposed.
 func (x *leaseExpirer) revoked(id lease.ID, cause uint64) {
 	x.expired, x.revoking = deleteLease(x.expired, id), deleteLease(x.revoking, id)
 	x.scheduleRevoke(cause)
@@ -146,7 +151,8 @@ func (x *leaseExpirer) scheduleRevoke(cause uint64) {
 	}
 }
 
-// revokeExpired proposes revocations. Waiting Raft messages go first, because one of them may announce a new leader.
+// revokeExpired proposes the revocation of expired leases. Queued Raft messages are processed first, because one of
+// them may announce a new leader.
 func (x *leaseExpirer) revokeExpired(e *event.Event) bool {
 	switch {
 	case len(x.expired) == 0:
@@ -182,7 +188,8 @@ func (x *leaseExpirer) ensureLeadership(e *event.Event) bool {
 	case x.leadershipCheck == 0:
 		x.leadershipCheck = x.nextRequestID()
 		e.Note.Code = event.ConfirmingLeadership
-		x.raft.readIndex(x.leadershipCheck) // if it is lost, a later check finds the leases again
+		// If the request is lost, a later check finds the expired leases again.
+		x.raft.readIndex(x.leadershipCheck)
 		x.raft.processReady(e)
 	}
 	return false

@@ -113,7 +113,7 @@ func (m *maintenanceServer) transferLeadership(to raft.ID, e *event.Event) {
 	m.raft.processReady(e)
 }
 
-// leaderChanged responds to the MoveLeader calls that asked for the new leader.
+// leaderChanged responds to the pending MoveLeader calls whose transferee is the new leader.
 func (m *maintenanceServer) leaderChanged(e *event.Event) {
 	m.proposer.triggerIf(func(req *api.Request) bool {
 		move, ok := req.Body.(*api.MoveLeader)

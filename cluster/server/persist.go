@@ -112,8 +112,9 @@ func (r *raftNode) afterFsync(file string, task event.Task) {
 	r.after(d, task)
 }
 
-// finishFsync completes the fsync. A failure is fatal. With that rule disabled the fsync is retried, and it appears to
-// succeed because the kernel has marked the unwritten pages as clean.
+// finishFsync completes an fsync of the WAL. A failed fsync normally stops the member. If the safety rule that requires
+// this is disabled, the fsync is retried instead, and the retry appears to succeed because the kernel has marked the
+// unwritten pages as clean.
 func (r *raftNode) finishFsync(e *event.Event) error {
 	if err := r.storage.completeSync(r.syncPoint); err != nil {
 		if r.ruleOn(config.StopOnFsyncError) {
@@ -129,7 +130,7 @@ func (r *raftNode) finishFsync(e *event.Event) error {
 	return nil
 }
 
-// persisted continues the loop once the pending Ready is durable.
+// persisted continues the Ready loop once the pending Ready is durable.
 func (r *raftNode) persisted(e *event.Event) {
 	r.ready.durable = true
 	if r.ready.snapshot != nil {

@@ -29,9 +29,10 @@ type proposer struct {
 
 // proposalHandler restarts requests on behalf of the proposer.
 type proposalHandler interface {
-	// submit is called, once a leader is known, for a request that had to wait before it was encoded.
+	// submit is called when a leader becomes known, for each request that was queued before it had been encoded.
 	submit(p proposal, e *event.Event)
-	// reauthenticate is called if users or roles changed between a login's password check and its entry.
+	// reauthenticate is called if users or roles changed after a login's password was checked and before its entry was
+	// applied.
 	reauthenticate(req *api.Request, e *event.Event)
 }
 
@@ -159,7 +160,8 @@ func (p *proposer) rejectNoSpace(prop proposal) bool {
 	return true
 }
 
-// quotaExceeded is like rejectNoSpace for the request id, which was found to exceed the quota when it was applied.
+// quotaExceeded handles a request that was found to exceed the quota when it was applied. Like rejectNoSpace, it
+// proposes the NOSPACE alarm, and the client gets its error once the alarm is active.
 func (p *proposer) quotaExceeded(id uint64) {
 	alarmID := p.proposeNoSpaceAlarm()
 	for i := range p.inflight {
@@ -201,8 +203,8 @@ func (p *proposer) triggerIf(match func(*api.Request) bool, e *event.Event) {
 	}
 }
 
-// respondBeforeApply acknowledges puts and deletes as soon as they are committed. It does nothing unless the rule to
-// respond only after applying is disabled.
+// respondBeforeApply acknowledges puts and deletes as soon as they are committed, before they are applied. This is
+// unsafe, so the method does nothing unless the safety rule that forbids it is disabled.
 func (p *proposer) respondBeforeApply(committed []raft.Entry, e *event.Event) {
 	if len(p.inflight) == 0 || p.ruleOn(config.RuleAckAfterApply) {
 		return

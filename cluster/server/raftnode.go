@@ -11,10 +11,11 @@ import (
 	"etcdscope/raft"
 )
 
-// raftNode runs the Ready loop: it feeds ticks and messages to Raft, and sends, persists and hands on its output.
+// raftNode runs the Ready loop: it feeds ticks and messages to Raft, and then sends the messages, persists the entries
+// and delivers the committed entries that Raft produces.
 //
-// Like etcd, it persists one Ready at a time. Meanwhile Raft still processes messages, but it sends none and does not
-// tick. This is why a slow disk can cost a leader its leadership.
+// Like etcd, it persists one Ready at a time. While a Ready is being persisted, Raft still processes incoming messages,
+// but sends none and does not tick. This is why a slow disk can cost a leader its leadership.
 type raftNode struct {
 	*env
 	transport *raftTransport
@@ -200,8 +201,9 @@ func (r *raftNode) processReady(e *event.Event) {
 	r.handler.readyProcessed(e)
 }
 
-// updateLead reads the current leader from Raft. etcd learns it from a Ready, and so not while its disk is stalled: a
-// leader that has been deposed meanwhile continues to expire leases.
+// updateLead reads the current leader from Raft. Like etcd, the server learns of a new leader only from a Ready, and no
+// Ready is processed while the disk is stalled. A leader that is deposed during such a stall therefore continues to
+// expire leases.
 func (r *raftNode) updateLead(e *event.Event) {
 	previous := r.lead
 	if r.lead = r.node.Lead(); r.lead == previous {
@@ -242,7 +244,8 @@ func (r *raftNode) acceptReady(rd *raft.Ready, e *event.Event) {
 }
 
 // splitResponses separates vote and append responses from other messages. Raft puts such responses in Ready.Msgs only
-// if the rule to persist before responding is disabled, and then they must not be delayed.
+// if the safety rule to persist before responding is disabled. In that case the server must send them without waiting
+// for the disk.
 func splitResponses(msgs []raft.Message) (responses, others []raft.Message) {
 	for i := range msgs {
 		switch msgs[i].Type {
@@ -267,7 +270,8 @@ func (r *raftNode) advance(e *event.Event) {
 	}
 }
 
-// send sends msgs. Messages that waited for the disk are attributed to e, and others to the event that created them.
+// send sends Raft messages. The event e is recorded as the cause of messages that waited for the disk; any other
+// message keeps the event that created it as its cause.
 func (r *raftNode) send(msgs []raft.Message, afterSync bool, e *event.Event) {
 	for i := range msgs {
 		cause := msgs[i].Origin.Event
@@ -302,8 +306,9 @@ func (r *raftNode) flushTrace(e *event.Event) {
 // ruleCommitWithinLog is the Raft rule that is violated when the leader's commit index is beyond the follower's log.
 const ruleCommitWithinLog = "commit-within-log"
 
-// checkLostEntries records etcd's panic if the violation shows that the member has lost entries that it had
-// acknowledged. In the paper profile the member keeps running.
+// checkLostEntries checks whether a violation reported by Raft shows that the member has lost entries that it had
+// acknowledged. If so, it sets panicMsg, because etcd panics in this case. In the paper profile the member keeps
+// running.
 func (r *raftNode) checkLostEntries(violation *raft.TraceEvent) {
 	if violation.Rule.ID == ruleCommitWithinLog && r.config.Profile == config.ProfileEtcd {
 		r.panicMsg = fmt.Sprintf(

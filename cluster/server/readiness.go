@@ -18,9 +18,9 @@ import (
 
 // readiness decides when a starting member may serve clients, and holds the requests that arrive too early.
 //
-// etcd is ready once it has published its attributes through the log, which proves that there is a leader with a quorum
-// and that all earlier entries have been applied. A ReadIndex proves the same without adding an entry, so a member here
-// publishes only if the cluster does not know its name yet.
+// An etcd member is ready once it has published its attributes through the log, which proves that there is a leader
+// with a quorum and that all earlier entries have been applied. A ReadIndex request proves the same without adding an
+// entry, so a simulated member uses one, and publishes only if the cluster does not know its name yet.
 type readiness struct {
 	*env
 	raft    raftInterface
@@ -46,7 +46,8 @@ func (r *readiness) inject(v *env, node raftInterface, sm *stateMachine, h reque
 	r.env, r.raft, r.state, r.handler = v, node, sm, h
 }
 
-// advance takes the next step towards serving clients.
+// advance checks whether the starting member can serve clients yet, and sends a ReadIndex request if one is needed to
+// find out.
 func (r *readiness) advance(e *event.Event) {
 	if r.serving {
 		return
@@ -101,8 +102,8 @@ func (r *readiness) publish(e *event.Event) {
 	}
 }
 
-// holdUntilServing holds req if the member is not ready yet, and reports whether it did. The client stays connected but
-// gets no response.
+// holdUntilServing queues req if the member is not ready to serve clients yet, and reports whether req was queued.
+// Meanwhile the client stays connected but gets no response.
 func (r *readiness) holdUntilServing(req *api.Request, e *event.Event) bool {
 	if r.serving {
 		return false

@@ -25,7 +25,8 @@ type readLoop struct {
 	round   readRound
 }
 
-// authenticator continues a login, which begins with a linearizable read so that it checks the current password.
+// authenticator checks the password of an Authenticate request. Such a request first waits like a linearizable read, so
+// that it is checked against the current password.
 type authenticator interface {
 	authenticate(req *api.Request, e *event.Event)
 }
@@ -70,8 +71,8 @@ func (l *readLoop) inject(v *env, r raftInterface, sm *stateMachine, lock *backe
 
 func (l *readLoop) unshare() { l.pending = slices.Clone(l.pending) }
 
-// enqueue accepts a linearizable read or a login. With the rule read-opens-round disabled, it joins the current round
-// and may return stale data.
+// enqueue queues a linearizable read or an Authenticate request for the next round. If the safety rule read-opens-round
+// is disabled, the request joins the round in progress instead, and may return stale data.
 func (l *readLoop) enqueue(req *api.Request, e *event.Event) {
 	if !l.raft.hasLeader() {
 		e.Note.Code = event.WaitingForLeader
@@ -178,8 +179,9 @@ func (l *readLoop) leaderChanged(e *event.Event) {
 	}
 }
 
-// timeout handles the expiry of the timer for req, and reports whether it failed the round. The limit applies to a
-// whole round, so a read that is still pending gets a new timer that ends with the current round.
+// timeout handles the expiry of the timer for the read req, and reports whether the current round failed as a result.
+// The time limit applies to a whole round rather than to each read. If the round has time left, req gets a new timer
+// that expires with the round.
 func (l *readLoop) timeout(req *api.Request, e *event.Event) bool {
 	if l.round.confirmed { // waiting for the applied index has no time limit
 		return false

@@ -116,12 +116,13 @@ func (s *Server) serveLocal(req *api.Request, e *event.Event) {
 	}
 }
 
-// submit checks a request that needs the leader, and proposes or forwards it. Errors that the member can detect by
-// itself are returned at once, even if there is no leader. submit implements proposalHandler.
+// submit checks a request that needs the leader, and then proposes or forwards the request. Errors that the member can
+// detect by itself are returned at once, even if there is no leader. submit implements proposalHandler.
 func (s *Server) submit(p proposal, e *event.Event) {
 	req := p.Request
 	if req.IsProposal() && !s.state.quotaAvailable(wire.RequestCost(req)) && s.ruleOn(config.RuleQuotaAlarm) {
-		if s.proposer.waitForLeader(p, e) { // the alarm is a proposal too
+		// Raising the NOSPACE alarm is a proposal too, so it needs a leader.
+		if s.proposer.waitForLeader(p, e) {
 			return
 		}
 		if s.proposer.rejectNoSpace(p) {

@@ -25,8 +25,8 @@ type restorer struct {
 	wal       *wal.WAL // nil until it has been created
 }
 
-// restoreSteps follows etcdutl's order. One difference is that a single transaction adapts the database to the new
-// cluster; etcdutl uses four, the last of them after the WAL.
+// restoreSteps lists the steps of a restore in the order in which etcdutl performs them. Unlike etcdutl, it adapts the
+// database to the new cluster in a single transaction; etcdutl uses four, the last of them after creating the WAL.
 var restoreSteps = [event.RestoreSteps]struct {
 	file string // the file whose fsync determines how long the step takes
 	run  func(*restorer) error
@@ -64,7 +64,7 @@ func (r *restorer) schedule(cause uint64) {
 	r.after(delay, event.Task{Kind: event.RestoreStep, Generation: r.startedBy, Cause: cause})
 }
 
-// step runs the next step. If none is left, it ends the restore and returns true.
+// step runs the next step of the restore. If no step is left, it ends the restore and returns true.
 func (r *restorer) step(e *event.Event) (done bool, err error) {
 	e.Payload = event.Count(r.next)
 	if r.next == len(restoreSteps) {
@@ -79,8 +79,8 @@ func (r *restorer) step(e *event.Event) (done bool, err error) {
 	return false, nil
 }
 
-// interrupt ends a running restore. The database is left truncated if it was still being copied, or if the power fails
-// before the copy has been synced.
+// interrupt ends a running restore. The database file is left truncated if the backup was still being copied, or if the
+// power fails before the copy has been synced.
 func (r *restorer) interrupt(powerLoss bool, cause uint64) error {
 	if !r.running {
 		return nil
@@ -154,8 +154,8 @@ func (s *Server) NeedsRestore() bool {
 	return s.dir.origin.isRestore() && int(s.id) <= s.config.Nodes && !s.dir.used
 }
 
-// Replace installs this server on the machine of old, which it closes. It inherits the incarnation, the clock and the
-// disk, wipes the disk, and starts a restore if it needs one. An error is recorded in e.
+// Replace closes the server old and puts s on the same machine. s inherits the incarnation number, the clock and the
+// disk of old. The disk is wiped, and a restore from a backup begins if s needs one. An error is recorded in e.
 func (s *Server) Replace(old *Server, e *event.Event) {
 	s.incarnation, s.clock, s.dir.disk, s.dirty = old.incarnation, old.clock, old.dir.disk, true
 	s.dir.disk.Wipe()

@@ -113,8 +113,8 @@ func (s *Server) resetProcess() {
 	s.connect()
 }
 
-// Serve handles a client request. The response goes to Host.Respond, immediately or in a later event. The result is
-// that of Do.
+// Serve handles a client request. The response goes to Host.Respond, immediately or in a later event. Like Do, Serve
+// reports whether anything happened.
 func (s *Server) Serve(req *api.Request, e *event.Event) bool {
 	return s.Do(&event.Task{Kind: event.ClientRequest, Op: req.ID, Request: req}, e)
 }
@@ -190,7 +190,8 @@ func (s *Server) run(task *event.Task, e *event.Event) (happened bool, err error
 	return true, err
 }
 
-// runBackground is the part of run for tasks that are not on the path of a read or write.
+// runBackground dispatches the background tasks, those that are not part of serving a read or write, to their
+// components.
 func (s *Server) runBackground(task *event.Task, e *event.Event) (happened bool, err error) {
 	switch task.Kind {
 	case event.SnapshotSave:

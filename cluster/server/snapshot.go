@@ -29,7 +29,8 @@ type snapshotter struct {
 
 // snapshotHandler is notified during the installation of a snapshot from the leader.
 type snapshotHandler interface {
-	// stateReplaced is called when the state machine has been replaced, to discard what referred to the old one.
+	// stateReplaced is called when the state machine has been replaced, so that components can discard their references to
+	// the old state.
 	stateReplaced(index raft.Index, e *event.Event)
 	// snapshotApplied is called when the Ready loop is running again. removedBefore lists the members that were known
 	// to be removed before the snapshot.
@@ -160,8 +161,9 @@ func (s *snapshotter) finishReceive(msg *transport.Message, e *event.Event) {
 	e.Payload, e.Note = &event.Snapshot{Index: index}, event.Note{Code: event.FilesChanged, Text: snap.DBName(index)}
 }
 
-// scheduleInstall schedules the installation of a received snapshot, if the backend is free. The WAL must have recorded
-// the snapshot and its commit index first, because a member cannot start with a database that is newer than its log.
+// scheduleInstall schedules the installation of a received snapshot, unless the backend is locked. The WAL must have
+// recorded the snapshot and its commit index first, because a member cannot start with a database that is newer than
+// its log.
 func (s *snapshotter) scheduleInstall(cause uint64) {
 	if snapshot, durable := s.raft.snapshotToInstall(); s.installing || s.lock.held() || snapshot == nil || !durable {
 		return

@@ -39,8 +39,8 @@ func (s *Server) FailStart(reason string) {
 	s.resetProcess()
 }
 
-// AbortStart is like FailStart for a process that exits before it opens its data directory. It counts as an
-// incarnation.
+// AbortStart records a process that exits before it opens its data directory. Like FailStart, it leaves the member down
+// with the given reason, but it also increments the incarnation.
 func (s *Server) AbortStart(reason string) {
 	s.incarnation++
 	s.FailStart(reason)
@@ -113,8 +113,8 @@ func (s *Server) recoverFromDisk(restarted bool) error {
 	return nil
 }
 
-// appliedIndexAtStart returns the index after which entries are replayed. That is the backend's consistent index,
-// unless a rule is disabled.
+// appliedIndexAtStart returns the index after which a restarting member applies its log again. With all safety rules
+// enabled, this is the backend's consistent index.
 func (s *Server) appliedIndexAtStart(log *wal.Recovered) raft.Index {
 	consistent := raft.Index(s.state.kv.ConsistentIndex())
 	switch {
@@ -138,8 +138,8 @@ func (s *Server) newRaftNode(log *wal.Recovered) (*raft.Node, error) {
 	persisted := raft.Persisted{
 		HardState: log.HardState, Snapshot: log.Snapshot, Entries: log.Entries, Applied: s.state.applied, Conf: conf,
 	}
-	// With rules disabled, raft.New tolerates an inconsistent log. If the member has never run, the cause can only be
-	// an interrupted restore, which must be reported.
+	// With safety rules disabled, raft.New tolerates an inconsistent log. If the member has never run, such a log can only
+	// come from an interrupted restore, which must be reported as an error.
 	if s.NeedsRestore() {
 		err = persisted.Validate()
 	}

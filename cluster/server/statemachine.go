@@ -32,7 +32,8 @@ type stateMachine struct {
 	alarms   alarmStore
 	applied  raft.Index
 
-	lastRead state.ServedRead // for observers
+	// lastRead describes the most recently served read, for display.
+	lastRead state.ServedRead
 }
 
 func (sm *stateMachine) inject(v *env, dir *DataDir) { sm.env, sm.dir = v, dir }
@@ -205,8 +206,8 @@ func (sm *stateMachine) query(req *api.Request) *api.Response {
 	return &api.Response{Rev: res.Rev, Result: api.Result{Txn: &res}}
 }
 
-// authorize returns the user who holds the request's token, and makes the permission checks that are due on arrival.
-// The user is empty if authentication is disabled or there is no token.
+// authorize returns the user who holds the request's auth token, and makes the permission checks that etcd makes when a
+// request arrives. The user is empty if authentication is disabled or there is no token.
 func (sm *stateMachine) authorize(req *api.Request) (user auth.Info, err error) {
 	if !sm.auth.Enabled() {
 		return user, nil

@@ -51,7 +51,8 @@ func (s *Server) tearSectors(e *event.Event) func(n int) int {
 }
 
 // tearPages returns a function that reports whether page i of the n pages in an interrupted backend commit reached
-// stable storage. An injected fault decides if there is one; otherwise the choice is random.
+// stable storage. If a disk fault has been injected for this purpose, the fault determines the pages; otherwise they
+// are chosen at random.
 func (s *Server) tearPages(torn bool, e *event.Event) func(i, n int) bool {
 	if f, ok := s.dir.disk.TakeFault(disk.Torn, mvcc.DeviceFile); ok {
 		return func(i, n int) bool { return int64(i) < f.N || f.N < 0 && i < n/2 }
@@ -81,7 +82,8 @@ func (s *Server) StopOnFatalError(e *event.Event) bool {
 	return true
 }
 
-// fatal ends the process after a storage error. The event gets the underlying error, and DownReason also its source.
+// fatal ends the process after a storage error. The underlying error is recorded in the event. DownReason also names
+// the source of the error, such as the WAL or the backend.
 func (s *Server) fatal(err error, e *event.Event) {
 	e.Err, e.DiskFailed = cmp.Or(errors.Unwrap(err), err).Error(), true
 	s.kill(err.Error(), e.ID)

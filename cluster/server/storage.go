@@ -86,7 +86,7 @@ func (s *storage) openAtValidSnapshot() (*wal.WAL, wal.Recovered, error) {
 }
 
 // save appends the records of a Ready to the WAL and reports whether they need an fsync. snapshot and hs may be nil.
-// The snapshot record comes first, because the entries follow it.
+// The snapshot record is written first, because the entries continue the log from the snapshot's index.
 func (s *storage) save(snapshot *raft.Snapshot, hs *raft.HardState, entries []raft.Entry) (mustSync bool, err error) {
 	if snapshot != nil {
 		if err := s.recordSnapshot(snapshot.Meta); err != nil {

@@ -8,9 +8,9 @@ import (
 	"etcdscope/raft"
 )
 
-// startRequestTimer starts the server-side timeout for a request from an external client, which may have no deadline.
-// Simulated clients give up no later than the server would. As in etcd, membership changes and local requests have no
-// timeout.
+// startRequestTimer starts the server-side timeout for a request from an external client, because such a client may
+// have set no deadline. Simulated clients need no such timer: they give up no later than the server would. As in etcd,
+// membership changes and requests that are served locally have no timeout.
 func (s *Server) startRequestTimer(task *event.Task, e *event.Event) {
 	req := task.Request
 	if req.Caller.External() && task.From == raft.None && req.Mode() != api.ConfChange && req.Mode() < api.Local {
@@ -22,8 +22,8 @@ func timeoutTask(req *api.Request, cause uint64) event.Task {
 	return event.Task{Kind: event.RequestTimeout, Op: req.ID, Request: req, Cause: cause}
 }
 
-// requestTimeout fails a request that has timed out. It also drops the request, so that one that was still waiting for
-// a leader cannot take effect later.
+// requestTimeout fails a request that has timed out. It also removes the request from all queues, so that a request
+// that was still waiting for a leader cannot take effect later.
 func (s *Server) requestTimeout(req *api.Request, e *event.Event) bool {
 	if s.reads.isPending(req.ID) {
 		return s.reads.timeout(req, e)

@@ -29,7 +29,8 @@ type inboundMessage struct {
 	cause uint64 // the event that delivered it
 }
 
-// shownHeartbeats is the number of heartbeat rounds that observers show after an election. They fold later ones.
+// shownHeartbeats is the number of heartbeat rounds after an election that the UI shows individually. Later rounds are
+// collapsed.
 const shownHeartbeats = 2
 
 func (t *raftTransport) inject(v *env, snapshots snapshotSource) { t.env, t.snapshots = v, snapshots }

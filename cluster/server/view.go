@@ -60,7 +60,7 @@ func (s *Server) describeProcess(v *state.MemberView) {
 	}
 }
 
-// stoppedProcess is what observers can still see of a process that has ended. It is immutable.
+// stoppedProcess is the last known state of a process that has ended, kept for display. It is immutable.
 type stoppedProcess struct {
 	state.LastState
 	records []wal.RecordInfo

@@ -85,7 +85,7 @@ func (w *watchServer) flush(e *event.Event) {
 			continue
 		}
 		for batches := hub.Take(id); batches != nil; batches = hub.Take(id) {
-			// A cancellation due to compaction is a response of its own.
+			// If the last batch cancels the watch because of a compaction, it is sent as a separate response.
 			if last := len(batches) - 1; last > 0 && batches[last].CompactRevision != 0 {
 				w.respond(s.Request, &api.Response{Batches: batches[:last]}, e)
 				batches = batches[last:]
@@ -161,8 +161,8 @@ func (w *watchServer) requiresLeader(req *api.Request) bool {
 	return (req.Body.(*api.Watch).RequireLeader || req.Caller.RequireLeader) && w.ruleOn(config.RuleWatchRequiresLeader)
 }
 
-// monitorLeader runs on every tick. If there has been no leader for too long, it cancels the watches that require one:
-// on a partitioned member they would otherwise stay silent forever.
+// monitorLeader runs on every tick. If there has been no leader for too long, it cancels the watches that require a
+// leader. On a partitioned member, those watches would otherwise stay open forever without receiving events.
 func (w *watchServer) monitorLeader(e *event.Event) {
 	if w.raft.leader() != raft.None {
 		w.noLeaderTicks = 0
@@ -196,8 +196,8 @@ func (w *watchServer) streamOf(id watch.ID) *watchStream {
 	return nil
 }
 
-// cancel ends the watch op and reports whether it existed. It copies the list, because resetConnections may be
-// iterating over it.
+// cancel ends the watch op and reports whether the watch existed. It modifies a copy of the list of streams, because
+// resetConnections may be iterating over the original.
 func (w *watchServer) cancel(op api.OpID) bool {
 	i := w.indexOf(op)
 	if i < 0 {

@@ -19,16 +19,17 @@ import (
 	"etcdscope/mvcc"
 )
 
-// backup is the destination of a pending snapshot save. It keeps the Files that were in effect when the command was
-// issued, so that a script cannot write to the user's disk after it has ended.
+// backup is the destination of a pending "snapshot save" command. It remembers the Files that were in effect when the
+// command was issued. Otherwise a script's snapshot that completes after the script has ended would be written to the
+// user's real file system.
 type backup struct {
 	name    string
 	files   *Files
 	replace bool
 }
 
-// expectBackup records the destination file of the snapshot save just issued. Replaying or loading a session does not
-// call it and therefore writes no files.
+// expectBackup records the destination file of the "snapshot save" command that was just issued. It is not called when
+// a session is replayed or loaded, so replaying and loading write no files.
 func (s *Session) expectBackup(name string) {
 	if e := s.Event(s.pos); e != nil && e.Op != 0 {
 		if s.backups == nil {

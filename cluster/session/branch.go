@@ -22,7 +22,7 @@ const maxBranches = 64
 // Branch describes one branch of a session's history.
 type Branch = reply.Branch
 
-// branch holds the events after its fork point. Earlier events belong to its ancestors.
+// branch is one line of history. It stores the events after its fork point; earlier events are stored by its ancestors.
 type branch struct {
 	name       string
 	named      bool       // whether the user created it explicitly
@@ -35,13 +35,14 @@ type branch struct {
 	marks      []Mark   // set by the user
 	auto       []Mark   // derived from events, ascending
 	violations []Violation
-	left       *uint64            // position when the user switched away; nil means the end
-	checker    *invariant.Checker // ghost state at the end, or nil if unknown
-	unchecked  bool               // whether checking is off because the checker panicked
-	broken     error              // non-nil if the next event panics
-	next       clock.Time         // time of the next event, or 0 if unknown
-	hash       uint64             // event hash at the end, or 0 if unknown
-	names      nameIndex
+	left       *uint64 // position when the user switched away; nil means the end
+	// checker holds the invariant checker's state after the last event, or nil if that state is unknown.
+	checker   *invariant.Checker
+	unchecked bool       // whether checking is off because the checker panicked
+	broken    error      // non-nil if the next event panics
+	next      clock.Time // time of the next event, or 0 if unknown
+	hash      uint64     // event hash at the end, or 0 if unknown
+	names     nameIndex
 
 	checkpoints []*checkpoint // ascending by position
 }
@@ -65,7 +66,8 @@ func (b *branch) event(id uint64) *event.Event {
 	return b.events.at(int(id - b.forkAt - 1))
 }
 
-// last returns the ID of the last event up to id that matches what, or 0. It searches b and its ancestors.
+// last returns the ID of the last event up to id that matches the given search, or 0 if there is none. It searches b
+// and its ancestors.
 func (b *branch) last(id uint64, what search) uint64 {
 	for b = b.owner(id); ; b = b.parent {
 		if i := b.events.last(int(id-b.forkAt), what); i >= 0 || b.parent == nil {
@@ -204,7 +206,7 @@ func (s *Session) checkBranchLimit() error {
 	return nil
 }
 
-// leave saves the position so that Switch can return to it.
+// leave remembers the current position on the current branch, so that Switch can later return to that position.
 func (s *Session) leave() {
 	left := s.pos
 	s.cur.left = &left
@@ -330,7 +332,8 @@ func (s *Session) freeName() string {
 	}
 }
 
-// letters returns element i of the sequence a, b, … z, aa, ab, …, whose first letter is first.
+// letters returns element i of the sequence a, b, … z, aa, ab, … The parameter first is 'a' for lowercase or 'A' for
+// uppercase.
 func letters(i int, first byte) string {
 	name := ""
 	for ; i >= 0; i = i/26 - 1 {

@@ -2,8 +2,9 @@ package session
 
 import "etcdscope/cluster/event"
 
-// CausalChain returns up to limit transitive causes of event id, nearest first. If an event has two causes, it follows
-// the more informative one. Deliver events are omitted because they add nothing to the send and the handling.
+// CausalChain returns up to limit transitive causes of event id, nearest first. If an event has two causes, the chain
+// follows the more informative one. Deliver events are omitted, because the events that send and handle a message
+// already describe it.
 func (s *Session) CausalChain(id uint64, limit int) []*event.Event {
 	var chain []*event.Event
 	e := s.Event(id)
@@ -39,8 +40,8 @@ func (s *Session) earlier(e *event.Event, i int) *event.Event {
 	return nil
 }
 
-// weight ranks an event as a cause. A delivered message always explains why its handler ran; other events rank by
-// level.
+// weight ranks an event by how informative it is as a cause. A message delivery ranks highest, because it always
+// explains why the message was handled. Other events rank by their level.
 func weight(e *event.Event) int {
 	switch {
 	case e.Kind == event.Deliver:

@@ -11,19 +11,21 @@ import (
 const (
 	// checkpointEvery is the number of events between the checkpoints taken while recording.
 	checkpointEvery = 1024
-	// maxTransient is the maximum number of checkpoints left by seeks.
+	// maxTransient is the maximum number of transient checkpoints, which seeks create to speed up later seeks.
 	maxTransient = 12
 )
 
 // checkpoint is the state of the cluster right after an event. Seeks clone it and replay from there.
 type checkpoint struct {
-	pos       uint64
-	sim       *cluster.Cluster
-	checker   *invariant.Checker // ghost state at pos, or nil if unknown
-	bytes     int64
-	transient bool   // whether a seek left it; these are evicted in LRU order
-	pinned    bool   // whether the window may start here; see trimBySize
-	used      uint64 // checkpointCache.clock at the last use
+	pos     uint64
+	sim     *cluster.Cluster
+	checker *invariant.Checker // invariant checker's state at pos, or nil if unknown
+	bytes   int64
+	// transient is set if a seek created the checkpoint. Such checkpoints are evicted in LRU order.
+	transient bool
+	// pinned is set if the history window may later start at this checkpoint; see trimBySize.
+	pinned bool
+	used   uint64 // checkpointCache.clock at the last use
 }
 
 // checkpointCache keeps the memory used by all checkpoints within a budget.
@@ -38,8 +40,8 @@ type checkpointCache struct {
 // isWindowStart reports whether the history window may eventually start at pos.
 func (t *checkpointCache) isWindowStart(pos uint64) bool { return pos%t.step == 0 }
 
-// nearest returns the latest checkpoint of b or an ancestor at or before id, or nil. If checked is true, it only
-// considers checkpoints with ghost state.
+// nearest returns the latest checkpoint of b or an ancestor at or before event id, or nil. If checked is true, it only
+// considers checkpoints that include the invariant checker's state.
 func (b *branch) nearest(id uint64, checked bool) *checkpoint {
 	for ; b != nil; b = b.parent {
 		for _, c := range slices.Backward(b.checkpoints) {
@@ -65,8 +67,8 @@ func (b *branch) find(id uint64) (int, bool) {
 	})
 }
 
-// keep adds c to the branch that owns c.pos. It returns false if that position already has a checkpoint. Eviction
-// favors checkpoints near now, the current position.
+// keep adds the checkpoint c to the branch that recorded event c.pos. It returns false if that position already has a
+// checkpoint. If others must be evicted to make room, those near the current position, now, are kept longest.
 func (t *checkpointCache) keep(branches []*branch, line *branch, c *checkpoint, now uint64) bool {
 	b := line.owner(c.pos)
 	i, found := b.find(c.pos)
@@ -106,8 +108,9 @@ func (t *checkpointCache) evictTransient(branches []*branch) {
 	t.remove(at, oldest)
 }
 
-// thin evicts the checkpoint that leaves the smallest gap relative to its distance from now, so that spacing stays
-// proportional to that distance. Possible window starts are never evicted. It reports whether it evicted one.
+// thin evicts one checkpoint and reports whether it could. It picks the checkpoint whose removal leaves the smallest
+// gap relative to the distance from the current position, now. Checkpoints thus get sparser with distance. Those at
+// which the history window may later start are never evicted.
 func (t *checkpointCache) thin(branches []*branch, line *branch, now uint64) bool {
 	var at *branch
 	var victim *checkpoint

@@ -10,9 +10,9 @@ import (
 	"etcdscope/cluster/invariant"
 )
 
-// Clone returns an independent session with the same history up to the current position. It may be used on another
-// goroutine. It has only the current branch and its ancestors, and no later events. The first long seek backward
-// replays from the start.
+// Clone returns an independent session with the same history up to the current position. The clone may be used on
+// another goroutine. It has only the current branch and its ancestors, and no events after the current position. It
+// lacks most checkpoints, so its first long seek backward replays from the start.
 func (s *Session) Clone() (*Session, error) {
 	live, err := clone(s.live)
 	if err != nil {
@@ -39,7 +39,8 @@ func (s *Session) Clone() (*Session, error) {
 	return c, nil
 }
 
-// siblingBudgetDivisor is the ratio of a session's checkpoint budget to that of its sibling.
+// siblingBudgetDivisor reduces the checkpoint memory of a session created by NewSibling, relative to the original
+// session.
 const siblingBudgetDivisor = 4
 
 // NewSibling returns a new session with configuration c and the options of s, for side-by-side comparison.

@@ -63,8 +63,8 @@ func clone(c *cluster.Cluster) (copied *cluster.Cluster, err error) {
 	return c.Clone()
 }
 
-// panicked records a panic at event id as a violation and rebuilds the cluster at the current position. what describes
-// the operation that panicked.
+// panicked records a panic at event id as a violation and rebuilds the cluster at the current position. The parameter
+// what describes the operation that panicked.
 func (s *Session) panicked(c *Crash, id uint64, what string) error {
 	s.addViolation(Violation{Name: "panic", Kind: invariant.Panicked, Event: s.pos, Text: firstLine(c.Cause)})
 	var err error = &errdefs.CommandError{Reason: errdefs.InternalError, N: int64(id), Detail: firstLine(c.Cause)}

@@ -13,8 +13,8 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// restartOn issues a command that starts a member from another data directory. The directory's contents are attached,
-// so that replay does not need it.
+// restartOn issues a command that starts a member from another data directory. The directory's contents are attached to
+// the command, so that the session can be replayed without the directory.
 func (s *Session) restartOn(c control.Command) (a reply.Result, err error) {
 	data := *command.DataDir(&c)
 	dir, err := s.options.Files.directory(data.Name)
@@ -35,7 +35,7 @@ func (s *Session) restartOn(c control.Command) (a reply.Result, err error) {
 	return s.commandResult(), nil
 }
 
-// directory opens a directory for reading. It uses the same search order as read.
+// directory opens a directory for reading. It looks for the name in the same places as Files.read.
 func (f *Files) directory(name string) (dir *os.Root, err error) {
 	err = fs.ErrNotExist
 	if !f.private() {

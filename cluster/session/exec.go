@@ -15,8 +15,8 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// Do executes a cluster command at the current position. If later events are recorded, it forks, and they remain on the
-// old branch.
+// Do executes a cluster command at the current position. If events are already recorded after that position, Do forks a
+// new branch for the command, and those events remain on the old branch.
 func (s *Session) Do(c control.Command) error {
 	past := s.pos < s.End()
 	if past {
@@ -55,7 +55,8 @@ func (s *Session) commandFailed(err error, c *control.Command) error {
 	return err
 }
 
-// forkForCommand forks for a command issued before the end of the branch. The cluster has already executed it.
+// forkForCommand forks a new branch for a command that was issued before the end of the current branch. The live
+// cluster must already have executed the command.
 func (s *Session) forkForCommand() error {
 	if err := s.fork(""); err != nil {
 		return err
@@ -155,7 +156,7 @@ func escape(key []byte) string {
 	return quoted[1 : len(quoted)-1]
 }
 
-// travel executes a command that changes the position in history, within the event budget.
+// travel calls move with a fresh event budget, so that a long run through history can be interrupted.
 func (s *Session) travel(c *command.Call) (reply.Result, error) {
 	a := reply.Result{Code: reply.Moved}
 	done, long, err := s.withBudget(func() error { return s.move(c, &a) })

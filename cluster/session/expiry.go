@@ -29,7 +29,8 @@ func (s *Session) Expiries() (all []Expiry) {
 	return all
 }
 
-// noteExpiries tracks expired leases from their detection by the leader to their revocation on the first member.
+// noteExpiries updates the list of lease expiries from an event. An expiry is added when the leader detects it, and
+// completed when the first member revokes the lease.
 func (s *Session) noteExpiries(e *event.Event) {
 	finds := e.Kind == event.LeaseExpire
 	if len(e.Leases) == 0 || !finds && !e.Applied().LeasesExpired {

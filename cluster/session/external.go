@@ -18,7 +18,7 @@ import (
 // externalState tracks external clients, such as etcdctl. Their requests enter the history as commands.
 type externalState struct {
 	notify    func(*api.Op) // nil if there is no subscriber
-	on        *branch       // branch that owns event last, or nil
+	on        *branch       // branch that recorded the last observed event, or nil
 	last      uint64        // latest event with an external request or response
 	maxRev    int64         // highest revision sent to a client, on any branch
 	maxCallID int           // highest call ID, on any branch
@@ -28,7 +28,7 @@ type externalState struct {
 }
 
 // Subscribe registers f to receive the responses for external clients. f is called once per response, in order, when
-// the event is first recorded and not on replay. It receives the operation's current state and must not call the
+// the event is first recorded and not on replay. f receives the operation's current state and must not call the
 // session.
 func (s *Session) Subscribe(f func(*api.Op)) { s.external.notify = f }
 
@@ -53,8 +53,8 @@ func (s *Session) MaxCallID() int {
 // clock and would lose their leases if time jumped ahead.
 func (s *Session) SetHorizon(t clock.Time) { s.external.horizon = t }
 
-// beyondHorizon returns an error, and advances the time to the horizon, if t is past the horizon and no event is due
-// before it.
+// beyondHorizon checks whether time t can be reached under the limit set by SetHorizon. If t is past the horizon and no
+// event is due before the horizon, it advances the time to the horizon and returns an error.
 func (s *Session) beyondHorizon(t clock.Time) error {
 	h := s.effort.horizon
 	if h == 0 || t <= h || s.pos < s.End() || s.eventDue(h) {
@@ -76,9 +76,9 @@ func (s *Session) NextEventTime() (clock.Time, bool) {
 // Processes returns the state of each member's process as seen from its client port.
 func (s *Session) Processes() []state.Process { return s.live.Processes() }
 
-// ExternalHistoryIntact reports whether the current branch contains all requests and responses of external clients. It
-// returns false once after history has been rewritten before the last of them; the caller must then close their
-// connections.
+// ExternalHistoryIntact reports whether the current branch contains all requests and responses that external clients
+// have observed. After a rewrite of history has removed any of them, it returns false once, and the caller must then
+// close the clients' connections.
 func (s *Session) ExternalHistoryIntact() bool {
 	responses := s.external.partOf(s.cur)
 	if !responses {
@@ -95,7 +95,8 @@ func (o *externalState) partOf(b *branch) bool {
 // LastUserCommand returns the command that Undo would revert, or nil.
 func (s *Session) LastUserCommand() *event.Event { return s.Event(s.cur.lastCommand(s.pos, true)) }
 
-// RewritesExternalHistory reports whether executing c would make ExternalHistoryIntact return false.
+// RewritesExternalHistory reports whether executing c would remove requests or responses that external clients have
+// observed from the current history.
 func (s *Session) RewritesExternalHistory(c *command.Call) bool {
 	o := &s.external
 	switch {
@@ -115,11 +116,14 @@ func (s *Session) RewritesExternalHistory(c *command.Call) bool {
 	return o.on != nil && (c.Action == command.Reset || c.Action == command.Recreate || c.Action == command.Load)
 }
 
-// notifyExternal passes the responses in a new event to the subscriber and records that clients have observed it.
+// notifyExternal passes the responses in a newly recorded event to the subscriber, and notes that external clients have
+// observed the event.
 func (s *Session) notifyExternal(e *event.Event) {
 	o := &s.external
 	if o.on != nil && e.Kind == event.UserCommand && e.Command().Kind == opcode.SetInitialState {
-		o.on = &branch{} // the state was replaced, so no branch has what they observed
+		// The command replaces the cluster's state, which invalidates everything that external clients have observed. A
+		// placeholder branch makes ExternalHistoryIntact report a rewrite.
+		o.on = &branch{}
 	}
 	if o.notify == nil {
 		return
@@ -137,13 +141,15 @@ func (s *Session) notifyExternal(e *event.Event) {
 }
 
 const (
-	roundRevision = 1000              // a restored revision is a multiple of this, to be recognizable
+	// A restored revision is rounded up to a multiple of roundRevision, so that users can recognize it.
+	roundRevision = 1000
 	restoreTime   = 10 * clock.Second // how long to wait for a leader after a restore
 )
 
-// RestoreWithRevisionBump recovers from external clients having seen revisions that the cluster no longer has. Like an
+// RestoreWithRevisionBump repairs the cluster after external clients have seen revisions that it no longer has. Like an
 // operator using --bump-revision and --mark-compacted, it restores a snapshot of the current state at a revision above
-// any they have seen. All external calls are canceled. It returns the new revision after waiting for a leader.
+// any that a client has seen. All pending calls of external clients are canceled. It waits for a leader and returns the
+// new revision.
 func (s *Session) RestoreWithRevisionBump() (int64, error) {
 	var file bytes.Buffer
 	revision, err := s.live.WriteSnapshot(&file)
@@ -153,7 +159,8 @@ func (s *Session) RestoreWithRevisionBump() (int64, error) {
 	how := &control.Restore{
 		File: command.RewindSnapshot, Snapshot: file.Bytes(), Nodes: s.lastVoter(), BumpRevision: 1, MarkCompacted: true,
 	}
-	// The bump is relative to the latest row, which can be older than the store's revision.
+	// A restore adds the bump to the revision of the latest row in the backend, which can be older than the store's
+	// revision.
 	least, err := s.live.RestoredRevision(how)
 	if err != nil {
 		return 0, err

@@ -27,15 +27,16 @@ type Files struct {
 	ended     bool // whether the script has ended
 }
 
-// NewFiles returns the Files for a script located in scriptDir. own must be an empty private directory, which the
-// caller removes.
+// NewFiles returns the Files for a script located in scriptDir. The script's output goes to the directory own, which
+// must be empty and private, and which the caller must remove.
 func NewFiles(own, scriptDir string) *Files { return &Files{own: own, scriptDir: scriptDir} }
 
 // EndScript switches to the real file system for later commands. The files that the script wrote remain readable.
 func (f *Files) EndScript() { f.ended = true }
 
-// RunScripted calls do, which executes commands that the user did not write, such as those of a lesson. Their files go
-// to the session's private directory and are deleted with it. Commands typed later can read them.
+// RunScripted calls the given function, which executes commands that the user did not write, such as those of a lesson.
+// Files written by these commands go to the session's private directory and are deleted with it. Commands that the user
+// types later can still read those files.
 func (s *Session) RunScripted(do func() error) error {
 	was := s.options.Files
 	if was.private() {
@@ -168,7 +169,8 @@ func writeAtomically(dir *os.Root, replace bool, fill func(*os.Root) error) (err
 	return err
 }
 
-// makeTemp creates a temporary directory in dir. Another process, running or killed, may already use some names.
+// makeTemp creates a temporary directory in dir. It tries several names, because another process may be using a name or
+// may have left it behind.
 func makeTemp(dir *os.Root) (string, error) {
 	for n := 1; ; n++ {
 		name := fmt.Sprintf(".etcdscope-%d", n)
@@ -194,7 +196,8 @@ func checkTarget(dir *os.Root, name string, replace bool) error {
 	return nil
 }
 
-// read returns the contents of a file of at most limit bytes. Outside a script it tries the real file system first.
+// read returns the contents of a file of at most limit bytes. If no script is running, it looks in the real file system
+// before the files that a script has written.
 func (f *Files) read(name string, limit int64) ([]byte, error) {
 	var data []byte
 	err := fs.ErrNotExist

@@ -92,7 +92,8 @@ func (b *block) pack() {
 	}
 }
 
-// search is an event filter: is matches an event, and in reports whether a block can contain a match.
+// search is a filter for events. Its function is matches a single event, and its function in reports whether a block
+// can contain a match, so that other blocks need not be unpacked.
 type search struct {
 	in func(*block) bool
 	is func(*event.Event) bool
@@ -106,7 +107,8 @@ func atLeast(level event.Level) search {
 	}
 }
 
-// milestones matches milestone events, which a packed chunk stores in full.
+// milestones is the search for milestone events. It needs no unpacking, because a packed chunk stores these events in
+// full.
 var milestones = search{
 	in: func(b *block) bool { return b.packed == nil || len(b.packed.whole) > 0 },
 	is: func(e *event.Event) bool { return e.Milestone },
@@ -124,8 +126,8 @@ func (h *history) last(n int, what search) int {
 	return -1
 }
 
-// prefix returns an independent history of the first n events. A partial chunk is copied, because both histories will
-// append to it and events that callers point to must not change.
+// prefix returns an independent history of the first n events. Full chunks are shared. A partly filled chunk is copied,
+// because both histories will append to their last chunk, and events that callers point to must not change.
 func (h *history) prefix(n int) history {
 	full := (h.before + n) / chunkEvents
 	p := history{blocks: append([]block(nil), h.blocks[:full]...), before: h.before, n: n}

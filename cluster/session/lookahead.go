@@ -14,8 +14,8 @@ import (
 // lookaheadLimit is how far PeekMilestone searches. An idle cluster would otherwise send heartbeats forever.
 const lookaheadLimit = 20 * clock.Second
 
-// lookahead is a copy of the cluster that runs past the recorded history to find the next milestone. It is reused until
-// a command changes the future.
+// lookahead is a copy of the cluster that runs past the recorded history to find the next milestone event. It is reused
+// until a command is issued, which invalidates what it has found.
 type lookahead struct {
 	branch    *branch
 	sim       *cluster.Cluster

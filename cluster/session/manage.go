@@ -48,7 +48,8 @@ func (s *Session) manage(c *command.Call) (reply.Result, error) {
 	return reply.Result{}, fmt.Errorf("the session does not know the action of %q", c.Text)
 }
 
-// findFollowed looks up the request named by word, whose path package tui then shows.
+// findFollowed looks up the client request that the user has asked to follow, so that package tui can show the
+// request's path.
 func (s *Session) findFollowed(word string) (reply.Result, error) {
 	if o := s.View().FindOp(word); o != nil {
 		return reply.Result{Code: reply.Followed, Text: o.Label()}, nil
@@ -96,7 +97,8 @@ func (s *Session) renew(x config.Change) error {
 func (s *Session) replaceBy(fresh *Session) error {
 	err := s.Close()
 	fresh.detail, fresh.counted, fresh.answers, fresh.latest = s.detail, s.counted, s.answers, s.latest
-	fresh.eventBudget, fresh.external = s.eventBudget, s.external // fresh has none of the clients' history
+	// The new session contains nothing that external clients have observed, so it will report a rewrite of history.
+	fresh.eventBudget, fresh.external = s.eventBudget, s.external
 	*s = *fresh
 	s.checkedState = func() invariant.State { return s.live }
 	return err
@@ -154,7 +156,8 @@ func (s *Session) exportMember(to *os.Root, id raft.ID) error {
 	return errors.Join(s.live.ExportInto(id, dir), dir.Close())
 }
 
-// saveFile saves the session to a file. A script's files are temporary, so the session then still counts as unsaved.
+// saveFile saves the session to a file. If a script issued the command, the session still counts as unsaved, because a
+// script's files are temporary.
 func (s *Session) saveFile(name string) error {
 	err := s.options.Files.Write(name, s.overwrite, s.Save)
 	s.unsaved = s.unsaved || err != nil || s.options.Files.private()

@@ -11,11 +11,12 @@ import (
 	"etcdscope/raft"
 )
 
-// Most events of a long run are idle ticks and heartbeats with few non-zero fields. A packed chunk stores only those,
-// which reduces the history of an idle cluster to about an eighth.
+// Most events of a long run are idle ticks and heartbeats with few non-zero fields. A packed chunk stores only the
+// non-zero fields, which reduces the history of an idle cluster to about an eighth of its size.
 
-// packed is a compressed full chunk. Each event has an element in brief; its other fields are in the slice that its
-// form selects, in event order.
+// packed is a full chunk of events in compressed form. The fields common to all events are stored in brief, one element
+// per event. An event's remaining fields are stored in one of the other slices, in event order; the event's form says
+// which slice.
 type packed struct {
 	first    uint64 // ID of the first event
 	brief    [chunkEvents]brief
@@ -36,7 +37,7 @@ type brief struct {
 	form        form
 }
 
-// form specifies which fields an event has in addition to its brief.
+// form specifies which fields a packed event stores in addition to the common fields in type brief.
 type form uint8
 
 const (

@@ -74,8 +74,8 @@ func (r *recording) errorAt(line int, err error) error {
 
 func (r *reader) reject(err error) error { return r.errorAt(r.line, inconsistent(err)) }
 
-// inconsistent wraps err in a CommandError unless it already is one. Only a hand-written file with a valid checksum
-// gets this far, so the details are not localized.
+// inconsistent wraps an error about a saved session's contents in a CommandError, unless it already is one. Such errors
+// occur only in hand-written files that have a valid checksum, so their details are not localized.
 func inconsistent(err error) error {
 	if refused := (*errdefs.CommandError)(nil); errors.As(err, &refused) {
 		return err
@@ -83,7 +83,8 @@ func inconsistent(err error) error {
 	return &errdefs.CommandError{Reason: errdefs.InconsistentFile, Detail: err.Error()}
 }
 
-// readHeader parses the first line. It checks the versions first, because other versions can have unknown fields.
+// readHeader parses the first line of a saved session. It checks the format and engine versions first, because a file
+// of another version can have unknown fields.
 func (r *reader) readHeader(text string) error {
 	if strings.HasPrefix(text, formatName) {
 		return r.reject(&errdefs.CommandError{Reason: errdefs.VersionMismatch})

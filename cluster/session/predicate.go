@@ -28,7 +28,8 @@ func (b *branch) eventsNamed(name string, id uint64) []*event.Event {
 	return list[:n:n]
 }
 
-// indexNames extends the index to event id. A branch starts with its parent's lists, which are copied on append.
+// indexNames extends the branch's index of events by name up to event id. A new branch starts by sharing its parent's
+// lists, which are copied on append.
 func (b *branch) indexNames(id uint64) {
 	x := &b.names
 	if !x.built {

@@ -41,16 +41,16 @@ func (s *Session) record(until clock.Time) (*event.Event, error) {
 	return e, s.commitEvent(e)
 }
 
-// notBefore records the time of the next event after a step found that the earlier scheduled events were obsolete, for
-// example because a clock is stopped or a client switched members. That step changed the live cluster, so it is
-// rebuilt.
+// notBefore records the time of the next event after Cluster.Step has found only obsolete events before it. Events
+// become obsolete when, for example, a clock is stopped or a client switches members. Discarding them changed the live
+// cluster, so notBefore also rebuilds the cluster.
 func (s *Session) notBefore(at clock.Time) error {
 	s.cur.next = at
 	s.dropLive()
 	return s.moveTo(s.pos)
 }
 
-// stopped handles an error from a step or command at the end of the branch.
+// stopped handles an error that the cluster returned while a new event or command was being recorded.
 func (s *Session) stopped(err error, what string) error {
 	var c *Crash
 	if !errors.As(err, &c) {
@@ -61,7 +61,8 @@ func (s *Session) stopped(err error, what string) error {
 	return err
 }
 
-// prepare checks that another event can be recorded and ensures that the checker's ghost state is available.
+// prepare returns an error if no further event can be recorded, and makes sure that the invariant checker's state is
+// available.
 func (s *Session) prepare() error {
 	if s.options.Window < 0 && s.pos >= maxEvents {
 		return &errdefs.CommandError{Reason: errdefs.BranchFull, N: maxEvents}
@@ -69,7 +70,8 @@ func (s *Session) prepare() error {
 	return s.prepareAt(s.pos)
 }
 
-// prepareAt ensures that the ghost state is available for event id, the end of the branch.
+// prepareAt makes sure that the invariant checker's state is available for event id, which must be the last event of
+// the branch.
 func (s *Session) prepareAt(id uint64) error {
 	if s.options.NoCheck || s.cur.checker != nil || s.cur.unchecked {
 		return nil
@@ -79,7 +81,7 @@ func (s *Session) prepareAt(id uint64) error {
 	return err
 }
 
-// commitEvent appends e, which is in the history's next slot, to the history.
+// commitEvent adds e to the history. e must be the slot that history.next returned.
 func (s *Session) commitEvent(e *event.Event) error {
 	b := s.cur
 	b.events.commit()
@@ -123,8 +125,8 @@ func check(c *invariant.Checker, e *event.Event, w invariant.State) (found []inv
 	return c.Check(e, w), nil
 }
 
-// checkerAt rebuilds the ghost state after event id from the nearest checkpoint that has it. Violations found on the
-// way were already reported and are ignored.
+// checkerAt rebuilds the invariant checker's state after event id, by replaying from the nearest checkpoint that
+// includes such a state. Violations found during the replay were already reported and are ignored.
 func (s *Session) checkerAt(id uint64) (*invariant.Checker, error) {
 	c := s.cur.nearest(id, true)
 	if c == nil { // the checker panicked before the oldest position
@@ -166,8 +168,8 @@ func (s *Session) checkpoint(transient bool) error {
 	return nil
 }
 
-// replayEvent re-executes the recorded event want in c and stores the result in got. The simulation is deterministic,
-// so a mismatch is a bug and is returned as an error.
+// replayEvent re-executes a recorded event, want, in the cluster c and stores the resulting event in got. The
+// simulation is deterministic, so a mismatch between the two is a bug and is returned as an error.
 func replayEvent(c *cluster.Cluster, want, got *event.Event) error {
 	ok, err := true, error(nil)
 	if want.Kind == event.UserCommand {

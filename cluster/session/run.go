@@ -18,7 +18,7 @@ var errBudgetExceeded = &errdefs.CommandError{Reason: errdefs.Aborted}
 // that reaches the limit returns reply.Interrupted. The default, 0, means no limit.
 func (s *Session) SetEventBudget(events int) { s.eventBudget = events }
 
-// skipsPerEvent is the number of skipped events that cost as much as one executed event.
+// skipsPerEvent is the number of skipped events that count as one executed event against the event budget.
 const skipsPerEvent = 10
 
 // workBudget tracks how much work one command may do and has done.
@@ -51,15 +51,16 @@ func (s *Session) spend(sim *cluster.Cluster) error {
 	return nil
 }
 
-// yield calls Options.Stop during work that cannot be canceled, so that the caller can still do other work.
+// yield calls the Options.CheckCancel callback and ignores its result. This gives the callback a chance to run during
+// long work that cannot be canceled.
 func (s *Session) yield() {
 	if s.options.Stop != nil {
 		_ = s.options.Stop()
 	}
 }
 
-// withBudget calls do with a new event budget. It returns the number of events processed and whether do was
-// interrupted.
+// withBudget calls the given function with a fresh event budget. It returns the number of events processed and whether
+// the function was interrupted.
 func (s *Session) withBudget(do func() error) (done int64, long bool, err error) {
 	s.effort = workBudget{seen: s.live.SkippedEvents(), horizon: s.external.horizon}
 	if s.eventBudget > 0 {
@@ -85,7 +86,8 @@ func (s *Session) RunTo(t clock.Time, maxEvents int) (bool, error) {
 // progressInterval is the number of events between calls to Options.Progress.
 const progressInterval = 20_000
 
-// CatchUp is like RunTo without an event limit. It reports to Options.Progress, which can cancel it.
+// CatchUp advances to virtual time t, with no limit on the number of events. It reports its progress to
+// Options.Progress, which can cancel the run.
 func (s *Session) CatchUp(t clock.Time) error {
 	from, total := s.at, uint64(max(0, t-s.at))+1
 	report := s.options.Progress
@@ -104,14 +106,14 @@ func (s *Session) CatchUp(t clock.Time) error {
 	}
 }
 
-// RunToEvent is like RunTo but stops right after event id at the latest. It reports whether id is the current position.
+// RunToEvent is like RunTo, but never advances past event id. It reports whether id is the current position afterwards.
 // The UI uses it to animate up to a known event, such as the result of PeekMilestone.
 func (s *Session) RunToEvent(id uint64, t clock.Time, maxEvents int) (bool, error) {
 	_, err := s.run(id, t, maxEvents)
 	return s.pos == id, err
 }
 
-// run advances to event last or time t, whichever comes first.
+// run advances until it reaches the event with ID last or the virtual time t, whichever comes first.
 func (s *Session) run(last uint64, t clock.Time, maxEvents int) (bool, error) {
 	for n := 0; s.pos < last; n += s.effort.last {
 		if maxEvents > 0 && n >= maxEvents && s.eventDue(t) {

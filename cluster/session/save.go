@@ -18,9 +18,10 @@ import (
 
 // journalEntry is a command with the ID and time of its event.
 type journalEntry struct {
-	event   uint64
-	at      clock.Time
-	command control.Command    // its At field is zero; see at
+	event uint64
+	at    clock.Time
+	// command is the parsed command. Its At field is zero, because the entry stores the time separately.
+	command control.Command
 	packed  attachment.Encoded // undecoded attachment, if parsed from a file
 }
 
@@ -53,7 +54,7 @@ func (s *Session) savable() error {
 	return nil
 }
 
-// saved returns the text that Save writes, with remark added as notes.
+// saved returns the text that Save writes. The text of remark is included as note lines, which Load ignores.
 func (s *Session) saved(remark string) string {
 	w := newWriter(s.config)
 	for remark := range strings.Lines(remark) {
@@ -166,7 +167,8 @@ func (b *branch) journal(end uint64) []journalEntry {
 	return out
 }
 
-// line returns the untrimmed commands of b and its ancestors up to event id.
+// line returns the commands of b and its ancestors up to event id, except for those that have been trimmed from the
+// history.
 func (b *branch) line(id uint64) []journalEntry {
 	var before []journalEntry
 	if b.parent != nil {

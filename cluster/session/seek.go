@@ -12,7 +12,8 @@ import (
 	"etcdscope/cluster/invariant"
 )
 
-// A long replay takes checkpoints this many events before its target, to speed up the backward steps that often follow.
+// A long replay takes extra checkpoints at these distances, in events, before its target. They speed up the backward
+// steps that often follow a seek.
 const (
 	nearDistance = 24
 	farDistance  = 256
@@ -34,7 +35,7 @@ func (s *Session) Seek(id uint64) error {
 }
 
 // moveTo replays to event id from the current position, or from the nearest checkpoint if that is faster. After an
-// error the position is the nearest one that could be reached.
+// error, the session is left at the nearest position that could be reached.
 func (s *Session) moveTo(id uint64) error {
 	if s.live != nil && s.pos == id {
 		return nil
@@ -48,9 +49,9 @@ func (s *Session) moveTo(id uint64) error {
 	return s.replayTo(id)
 }
 
-// WithReplay seeks to event id in a separate cluster, calls look, and then restores the original live cluster and
-// position. Restoring the original rather than a clone saves memory: recorded messages would keep each clone's log
-// alive.
+// WithReplay temporarily seeks to event id, calls the given function, and then returns to the current position. The
+// seek uses a separate cluster, and the original live cluster is put back afterwards. Continuing with a clone instead
+// would waste memory, because recorded messages would keep each clone's log alive.
 func (s *Session) WithReplay(id uint64, look func() error) error {
 	live, pos, at := s.live, s.pos, s.at
 	s.live = nil

@@ -21,14 +21,15 @@ type Options struct {
 
 	Files *Files // resolves file names in commands; nil means the real file system
 
-	// Stop, if not nil, is called before every event. An error cancels the operation; errdefs.Aborted makes a command
-	// return reply.Interrupted instead of failing. A seek cannot be canceled.
+	// CheckCancel, if not nil, is called before every event. If it returns an error, the running operation is canceled;
+	// with errdefs.Aborted, a command returns reply.Interrupted instead of failing. A seek cannot be canceled.
 	Stop func() error
 
 	Crashed func(c *Crash) // if not nil, called after a recovered panic
 
-	// Progress, if not nil, is called periodically during long operations such as Load, and once with done equal to of
-	// when the operation ends, even on failure. An error cancels the operation.
+	// Progress, if not nil, is called periodically during long operations such as Load, with the amount of work done and
+	// the total amount. When the operation ends, even by failing, Progress is called once more with both amounts equal. If
+	// it returns an error, the operation is canceled.
 	Progress func(done, of uint64) error
 }
 
@@ -135,8 +136,9 @@ func (s *Session) End() uint64 { return s.cur.end() }
 // Now returns the current virtual time, which is at or after the time of event Pos.
 func (s *Session) Now() clock.Time { return s.at }
 
-// Event returns a recorded event of the current branch, or nil. An event keeps its address, and branches have distinct
-// addresses after their fork. Comparing one pointer therefore shows whether the history up to that event is unchanged.
+// Event returns a recorded event of the current branch, or nil. The same event is always returned as the same pointer,
+// and events recorded on different branches never share one. A caller can therefore compare pointers to find out
+// whether the history up to an event is unchanged.
 func (s *Session) Event(id uint64) *event.Event { return s.cur.event(id) }
 
 // CommandEvents returns the command events up to the current position, oldest first.

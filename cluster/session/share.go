@@ -73,7 +73,7 @@ var (
 	address = regexp.MustCompile(`^\s*https?://[^#]*#`) // the part of a link before the code
 )
 
-// Open restores a session from a share code or a link that ends in one. It returns an errdefs.CommandError if the code
+// Open creates a session from a share code or a link that ends in one. It returns an errdefs.CommandError if the code
 // is corrupt or from an incompatible version.
 func Open(code string, o Options) (*Session, error) { return open(code, o, allowed) }
 

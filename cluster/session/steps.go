@@ -10,11 +10,12 @@ import (
 // idleStep is the length of a step, in virtual time, while no events of the current detail level occur.
 const idleStep = clock.Second
 
-// Forward and Back stop at the same positions, which depend only on the history and the detail level: every event of at
-// least that level and, after a second without one, the first event of each second. They also stop where stepping
-// began, so that the user can return there.
+// Forward and Back stop at the same positions, which depend only on the history and the detail level. They stop at
+// every event of at least that level. Once a second has passed without such an event, they also stop at the first event
+// of each second. Finally, they stop at the position where the user began stepping, so that the user can return there.
 
-// steps records where stepping began and where the last step ended. Any other move resets it.
+// steps records where the user began stepping with Forward and Back, and where the last step ended. Moving through
+// history in any other way resets the record.
 type steps struct {
 	branch     *branch
 	level      event.Level
@@ -68,8 +69,9 @@ func (s *Session) forward() (*event.Event, error) {
 	}
 }
 
-// isIdleStop reports whether a step stops at a low-level event at time at. last is the time of the latest event of the
-// current detail level, and before is the time of the preceding event.
+// isIdleStop reports whether a step stops at an event below the detail level because the cluster has been idle. The
+// parameter at is the time of that event, before is the time of the event preceding it, and last is the time of the
+// latest event of at least the detail level.
 func isIdleStop(last, before, at clock.Time) bool {
 	return at/idleStep > before/idleStep && at-last > idleStep
 }

@@ -9,15 +9,15 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// A session retains only a window of recent events, so that a run can last indefinitely. Older events cannot be shown
-// or sought, and branches that fork from them are deleted. Their commands are kept, so a saved run still starts at
-// event 0.
+// A session retains only a window of recent events, so that a run can last indefinitely. Older events can no longer be
+// shown or reached by seeking, and branches that fork from them are deleted. The old commands are kept, so a saved
+// session still starts at event 0.
 
 const (
 	// defaultWindow is the default minimum number of events retained.
 	defaultWindow = 250_000
-	// windowSteps is the number of increments per window length by which the window advances. Each possible window start
-	// has a checkpoint, from which later events are replayed.
+	// windowSteps sets how far the history window advances at a time: its length divided by windowSteps. Each possible
+	// start of the window has a checkpoint, from which later events can be replayed.
 	windowSteps = 5
 	// windowBytes is the minimum amount of command text retained. A request of an external client can be megabytes long.
 	windowBytes = 24 << 20
@@ -61,14 +61,14 @@ func (s *Session) trimmedError(name string) error {
 	return why
 }
 
-// trimByCount advances the window once it holds enough events.
+// trimByCount discards the oldest events once the history window holds enough newer ones.
 func (s *Session) trimByCount() {
 	if s.cache.isWindowStart(s.pos) && s.pos > s.window+s.Oldest() {
 		s.trim(s.pos - s.window)
 	}
 }
 
-// trimBySize advances the window early if its commands are large.
+// trimBySize discards the oldest events early if the commands in the history window take up too much memory.
 func (s *Session) trimBySize(e *event.Event) error {
 	if e.Kind != event.UserCommand || s.options.Window < 0 {
 		return nil
@@ -91,7 +91,8 @@ func (s *Session) trimBySize(e *event.Event) error {
 	return nil
 }
 
-// trim discards the history up to event edge, which needs a checkpoint.
+// trim discards the history up to and including the event with ID edge. It does so only if there is a checkpoint at
+// that event.
 func (s *Session) trim(edge uint64) {
 	root := s.cur.owner(edge)
 	if _, replays := root.find(edge); !replays { // a clone lacks the older checkpoints
@@ -125,8 +126,8 @@ func (b *branch) forkFrom(root *branch) uint64 {
 	return 0
 }
 
-// makeRoot makes b the root and discards the events up to edge, which b must own. It returns the names of the deleted
-// marks.
+// makeRoot makes b the root branch and discards its events up to the event with ID edge, which must have been recorded
+// on b. It returns the names of the deleted marks.
 func (b *branch) makeRoot(edge uint64) (lost []string) {
 	past := b.root().past
 	past.add(b.line(edge))
@@ -154,7 +155,8 @@ type journal struct {
 	bytes    int
 }
 
-// add appends commands. Once there are too many to save, it keeps only their count.
+// add appends commands to the journal. Once there are more than a saved session may contain, the journal keeps only
+// their count.
 func (j *journal) add(commands []journalEntry) {
 	for i := range commands {
 		j.bytes += len(commands[i].command.Text)

@@ -89,8 +89,9 @@ func QuickChecks(t testing.TB, n int) {
 	t.Cleanup(func() { set(before) })
 }
 
-// Main is a TestMain for packages whose tests run many simulations. These allocate quickly but keep little alive, so
-// collecting garbage less often saves about a fifth of the CPU time. Benchmarks and an explicit GOGC are not affected.
+// Main is a TestMain for packages whose tests run many simulations. It makes the garbage collector run less often,
+// which saves about a fifth of the CPU time, because simulations allocate quickly but keep little alive. Benchmarks and
+// an explicit GOGC are not affected.
 func Main(m *testing.M) {
 	flag.Parse()
 	if os.Getenv("GOGC") == "" && flagValue("test.bench") == "" {

@@ -60,8 +60,8 @@ func (c Checker) checkDelete(r *pb.DeleteRangeRequest, user auth.Info) error {
 	return err
 }
 
-// checkTxn checks the comparisons and both branches. Checking only the branch that is taken could reveal keys that the
-// user may not read.
+// checkTxn checks the permissions for a transaction's comparisons and for both of its branches. Checking only the
+// branch that is taken could reveal keys that the user may not read.
 func (c Checker) checkTxn(r *pb.TxnRequest, user auth.Info) error {
 	for _, x := range r.Compare {
 		if err := c.Users.IsRangePermitted(user, x.Key, x.RangeEnd); err != nil {

@@ -56,8 +56,8 @@ func InternalRequest(r *api.Request, id uint64, currentRev int64) *pb.InternalRa
 	return &pb.InternalRaftRequest{}
 }
 
-// disarmRequest returns the request that deactivates the first of the active alarms. If the client does not know them
-// yet, it returns the request that lists them.
+// disarmRequest returns the next request of "alarm disarm", which deactivates the first active alarm. If the client has
+// not listed the alarms yet, the result is the request that lists them.
 func disarmRequest(active []api.Alarm) *pb.AlarmRequest {
 	if len(active) == 0 {
 		return &pb.AlarmRequest{Action: pb.AlarmRequest_GET}
