@@ -75,7 +75,7 @@ func (c *Cluster) clientRequest(it *event.ScheduledEvent, e *event.Event) bool {
 	e.Incarnation = m.Incarnation()
 	if !m.Up() {
 		e.Err = apierr.ErrConnRefused
-		c.clients.ConnectionRefused(o, e)
+		c.clients.HandleConnectionRefused(o, e)
 		return true
 	}
 	it.Request = &o.Request

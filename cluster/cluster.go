@@ -137,13 +137,13 @@ func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 	case event.ClientRequest:
 		return c.clientRequest(it, e)
 	case event.ClientResponse:
-		done := c.clients.ClientResponse(it, e)
+		done := c.clients.HandleResponse(it, e)
 		c.shrink(it.Op)
 		return done
 	case event.ClientTimeout:
-		return c.clients.ClientTimeout(it, e)
+		return c.clients.HandleTimeout(it, e)
 	case event.KeepAliveDue:
-		return c.clients.KeepAliveDue(it, e)
+		return c.clients.SendKeepAlive(it, e)
 	}
 	if c.stale(it) {
 		return false
@@ -152,7 +152,7 @@ func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 	switch {
 	case m.ShouldDefer(&it.Task): // m.Do defers the task, whatever its kind
 	case it.Kind == event.WatchEvent:
-		return c.clients.WatchEvent(it, e)
+		return c.clients.HandleWatchEvent(it, e)
 	case it.From != raft.None: // sent by another member
 		if !c.peerDeliverable(it) {
 			return false
@@ -300,7 +300,7 @@ const opBytes = 1 << 10
 func (c *Cluster) Bytes() int64 {
 	total := 64<<10 + c.queue.Bytes() + int64(len(c.clients.Ops))*opBytes
 	for _, m := range c.members {
-		total += m.Bytes() + 8<<10
+		total += m.MemoryBytes() + 8<<10
 	}
 	return total
 }

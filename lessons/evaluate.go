@@ -127,7 +127,7 @@ func (j *evaluator) rules(step *Step, run *stepRun, prog *stepProgram) {
 	if g.Within > 0 && j.p.ticks() > int64(g.Within) {
 		fail(g.At, "goal.within", g.Within)
 	}
-	if g.Budget >= 0 && j.p.Session().Faults() > g.Budget {
+	if g.Budget >= 0 && j.p.Session().FaultCount() > g.Budget {
 		fail(g.At, "goal.budget", g.Budget)
 	}
 }

@@ -168,7 +168,7 @@ func (p *Player) openStage(i int) error {
 // immediately.
 func (p *Player) begin() error {
 	s, run, step := p.Session(), &p.runs[p.at], &p.lesson.Steps[p.at]
-	s.BeginStep()
+	s.BeginLessonStep()
 	if run.answer != "" {
 		s.SetAnswer(step.ID, run.answer)
 	}

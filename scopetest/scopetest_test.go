@@ -117,7 +117,7 @@ func TestViolationLogsShareCode(t *testing.T) {
 	if code == nil {
 		t.Fatalf("no violation with a share code in:\n%s", said)
 	}
-	s := must(session.Open(code[1], session.Options{}))(t)
+	s := must(session.OpenShareCode(code[1], session.Options{}))(t)
 	defer s.Close()
 	if len(s.Violations()) == 0 {
 		t.Error("the code plays a run without a violation")

@@ -27,8 +27,8 @@ type Frontend interface {
 // the other. The loop works in short time slices and checks its queue between them. Slice boundaries do not affect the
 // simulation.
 //
-// The zero value is ready to use. Set session.Options.Stop to Yield and session.Options.Progress to Progress for every
-// session that the App shows. The other methods, except Run, may be called from any goroutine.
+// The zero value is ready to use. Set session.Options.CheckCancel to Yield and session.Options.Progress to Progress for
+// every session that the App shows. The other methods, except Run, may be called from any goroutine.
 type EventLoop struct {
 	inbox    inbox
 	quitting atomic.Bool

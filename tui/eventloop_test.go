@@ -46,7 +46,7 @@ func startLoop(t testing.TB, focused func(v *viewer) Frontend) *viewer {
 		t.Fatal(err)
 	}
 	o := Options{Theme: &dark, Lang: i18n.English, Config: config.Config{Seed: 7}, Title: "sandbox"}
-	o.Sessions = session.Options{Dir: t.TempDir(), Stop: v.EventLoop.Yield, Progress: v.Progress}
+	o.Sessions = session.Options{Dir: t.TempDir(), CheckCancel: v.EventLoop.Yield, Progress: v.Progress}
 	if o.Session, err = session.New(o.Config, o.Sessions); err != nil {
 		t.Fatal(err)
 	}

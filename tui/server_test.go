@@ -42,7 +42,7 @@ func serve(t *testing.T, c config.Config, window int) *served {
 	o := Options{
 		Theme: &dark, Lang: i18n.English, Loop: v.EventLoop, Serve: true, ServerConfig: &serving.Config{Open: v.open},
 	}
-	s, err := session.New(c, session.Options{Dir: t.TempDir(), Stop: v.EventLoop.Yield, Window: window})
+	s, err := session.New(c, session.Options{Dir: t.TempDir(), CheckCancel: v.EventLoop.Yield, Window: window})
 	if err == nil {
 		o.Session, err = s, s.AwaitLeader(10*clock.Second)
 	}

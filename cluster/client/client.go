@@ -127,9 +127,9 @@ func (c *Clients) send(op *api.Op, by uint64) {
 	}
 }
 
-// ConnectionRefused handles a request to a member that is down. A watch or keep-alive tries another member; any other
-// request fails without effect.
-func (c *Clients) ConnectionRefused(o *api.Op, e *event.Event) {
+// HandleConnectionRefused handles a request to a member that is down. A watch or keep-alive tries another member; any
+// other request fails without effect.
+func (c *Clients) HandleConnectionRefused(o *api.Op, e *event.Event) {
 	switch {
 	case o.Caller.External():
 	case o.Mode() == api.Streaming:

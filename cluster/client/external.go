@@ -95,9 +95,9 @@ func (c *Clients) calls(which []api.RPC) (at []int) {
 // ("fast"), request a progress notification, or stop reading watch events ("slow").
 var ExternalActions = []string{"cancel", "fast", "progress", "slow"}
 
-// ApplyExternal applies action, one of ExternalActions, to the pending calls of external clients that are listed in
-// which. An empty list selects all pending calls.
-func (c *Clients) ApplyExternal(action string, which []api.RPC, e *event.Event) {
+// ApplyExternalAction applies action, one of ExternalActions, to the pending calls of external clients that are listed
+// in which. An empty list selects all pending calls.
+func (c *Clients) ApplyExternalAction(action string, which []api.RPC, e *event.Event) {
 	for _, i := range c.calls(which) {
 		switch o := c.Ops[i]; {
 		case action == "cancel":

@@ -30,10 +30,10 @@ func (c *Clients) scheduleKeepAlive(id api.OpID, after clock.Time, by uint64) {
 	c.env.After(after, event.ScheduledEvent{Task: event.Task{Kind: event.KeepAliveDue, Op: id, Cause: by}})
 }
 
-// KeepAliveDue sends the next keep-alive request, either because a third of the TTL has passed or because the last
+// SendKeepAlive sends the next keep-alive request, either because a third of the TTL has passed or because the last
 // request got no response. The client gives up once the lease has expired by its own clock. The result is false if the
 // scheduled event is obsolete.
-func (c *Clients) KeepAliveDue(it *event.ScheduledEvent, e *event.Event) bool {
+func (c *Clients) SendKeepAlive(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
 	if o == nil || o.State != api.OpPending || c.env.Now() < o.NextKeepAlive {
 		return false

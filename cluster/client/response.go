@@ -13,9 +13,9 @@ import (
 	"etcdscope/raft"
 )
 
-// ClientResponse delivers a response to its client. It returns false and drops the response if the operation has
+// HandleResponse delivers a response to its client. It returns false and drops the response if the operation has
 // already ended, for example by timing out.
-func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool {
+func (c *Clients) HandleResponse(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
 	if o == nil || o.State != api.OpPending {
 		return false

@@ -5,9 +5,9 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// ClientTimeout ends an operation whose deadline has passed. A write can still take effect, so its outcome is unknown.
+// HandleTimeout ends an operation whose deadline has passed. A write can still take effect, so its outcome is unknown.
 // It returns false if the operation has already ended.
-func (c *Clients) ClientTimeout(it *event.ScheduledEvent, e *event.Event) bool {
+func (c *Clients) HandleTimeout(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
 	if o == nil || o.State != api.OpPending {
 		return false

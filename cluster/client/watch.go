@@ -96,8 +96,8 @@ func (c *Clients) watchCreated(it *event.ScheduledEvent, i int, e *event.Event) 
 	return true
 }
 
-// WatchEvent delivers watch responses to a client. It returns false if the watch has ended.
-func (c *Clients) WatchEvent(it *event.ScheduledEvent, e *event.Event) bool {
+// HandleWatchEvent delivers watch responses to a client. It returns false if the watch has ended.
+func (c *Clients) HandleWatchEvent(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
 	if o == nil || o.State != api.OpPending {
 		return false

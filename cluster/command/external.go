@@ -120,5 +120,5 @@ func (*ExternalCall) Check(*cluster.Cluster) error { return nil }
 
 // Do implements cluster.Action.
 func (o *ExternalCall) Do(w *cluster.Cluster, e *event.Event) {
-	w.Clients().ApplyExternal(o.Verb, o.Calls, e)
+	w.Clients().ApplyExternalAction(o.Verb, o.Calls, e)
 }

@@ -136,8 +136,8 @@ func (f *Server) forget(c *call) bool {
 	return true
 }
 
-// Waiting returns the calls that have no response yet, oldest first. It omits watches.
-func (f *Server) Waiting() (out []control.PendingCall) {
+// PendingCalls returns the calls that have no response yet, oldest first. It omits watches.
+func (f *Server) PendingCalls() (out []control.PendingCall) {
 	calls := f.queue.peek()
 	for _, c := range f.pending {
 		calls = append(calls, c)

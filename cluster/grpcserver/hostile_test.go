@@ -182,11 +182,11 @@ func TestTenThousandConnections(t *testing.T) {
 			defer conn.Close()
 		}
 		must(r.client("n1").Put(t.Context(), "seat", "ben"))(t)
-		if got := r.Connections(); got != n+2 {
+		if got := r.ConnectionCount(); got != n+2 {
 			t.Errorf("%d connections", got)
 		}
 		time.Sleep(time.Minute)
-		if got := r.Connections(); got != 2 {
+		if got := r.ConnectionCount(); got != 2 {
 			t.Errorf("%d connections are left that never sent anything", got-2)
 		}
 	})

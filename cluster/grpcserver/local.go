@@ -41,8 +41,8 @@ func (f *Server) setClientURLs(from *conn, members []*pb.Member) {
 				m.ClientURLs = []string{url}
 			}
 		}
-		if f.options.Member != nil {
-			f.options.Member(m)
+		if f.options.EditMember != nil {
+			f.options.EditMember(m)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func within(t *testing.T, d time.Duration) context.Context {
 
 func (r *rig) waiting() (all []control.PendingCall) {
 	synctest.Wait()
-	ok(r.t, r.Do(func(*session.Session) error { all = r.Waiting(); return nil }))
+	ok(r.t, r.Do(func(*session.Session) error { all = r.PendingCalls(); return nil }))
 	return all
 }
 

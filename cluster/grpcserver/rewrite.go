@@ -43,9 +43,9 @@ func (f *Server) handleRewrite() error {
 // rewrite closes the connections of all clients.
 func (f *Server) WouldDisconnect(c *command.Call) bool { return f.s.RewritesExternalHistory(c) }
 
-// Restored returns and clears the revision at which the cluster was last restored after a rewrite of history. It
-// returns 0 if there has been no restore since the previous call.
-func (f *Server) Restored() (revision int64) {
+// TakeRestoredRevision returns and clears the revision at which the cluster was last restored after a rewrite of
+// history. It returns 0 if there has been no restore since the previous call.
+func (f *Server) TakeRestoredRevision() (revision int64) {
 	revision, f.rewrite.restored = f.rewrite.restored, 0
 	return revision
 }

@@ -26,8 +26,8 @@ func TestRewindHoldsRequests(t *testing.T) {
 		fails(t, err, "DeadlineExceeded")
 		synctest.Wait()
 		ok(t, r.Serve())
-		if len(r.Waiting()) != 1 || r.s.End() != end || len(r.s.Branches()) != 1 {
-			t.Errorf("%d wait, and history ends at %d instead of %d", len(r.Waiting()), r.s.End(), end)
+		if len(r.PendingCalls()) != 1 || r.s.End() != end || len(r.s.Branches()) != 1 {
+			t.Errorf("%d wait, and history ends at %d instead of %d", len(r.PendingCalls()), r.s.End(), end)
 		}
 		r.run()
 		if got := (<-result).Header.Revision; got != 3 || strings.Contains(r.lines(), "gives up") {
@@ -59,7 +59,7 @@ func TestRewriteDisconnects(t *testing.T) {
 					ok(t, r.give(line))
 					ok(t, r.Serve())
 				}
-				if revision := r.Restored(); !asked || revision != 1000 {
+				if revision := r.TakeRestoredRevision(); !asked || revision != 1000 {
 					t.Errorf("asked first: %v; restored at revision %d", asked, revision)
 				}
 				r.run()

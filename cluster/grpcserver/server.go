@@ -19,10 +19,10 @@ import (
 // Options configures a Server.
 type Options struct {
 	// Listen opens a member's client port. It is called whenever the member starts; see Ports.
-	Listen func(id raft.ID) (net.Listener, error)
-	TLS    *tls.Config      // nil disables TLS
-	Member func(*pb.Member) // if not nil, can modify members in responses; called on any goroutine
-	Wake   func()           // called when Serve has work; must not block; not needed with Run
+	Listen     func(id raft.ID) (net.Listener, error)
+	TLS        *tls.Config      // nil disables TLS
+	EditMember func(*pb.Member) // if not nil, can modify members in responses; called on any goroutine
+	Wake       func()           // called when Serve has work; must not block; not needed with Run
 }
 
 // Server connects external clients to a session. Except for Do, its methods must be called on the goroutine that owns
@@ -176,5 +176,5 @@ func (f *Server) Endpoints() (urls []string) {
 	return urls
 }
 
-// Connections returns the number of open connections.
-func (f *Server) Connections() int { return f.callers.count() }
+// ConnectionCount returns the number of open connections.
+func (f *Server) ConnectionCount() int { return f.callers.count() }

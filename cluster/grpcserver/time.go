@@ -52,9 +52,9 @@ func (f *Server) updateHorizon() {
 	}
 }
 
-// Connected reports whether an external client is connected or reconnecting. While one is, virtual time must not run
+// HasClients reports whether an external client is connected or reconnecting. While one is, virtual time must not run
 // faster than the wall clock.
-func (f *Server) Connected() bool { return f.callers.active() }
+func (f *Server) HasClients() bool { return f.callers.active() }
 
 // Run takes ownership of the session and advances it in step with the wall clock until ctx is done or the session
 // fails. Non-fatal errors, such as a port being in use, are passed to onError.

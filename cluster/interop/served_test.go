@@ -148,7 +148,7 @@ func startOurs(t *testing.T, addrs []memberAddrs, size int) served {
 		Listen: func(id raft.ID) (net.Listener, error) {
 			return net.Listen("tcp", strings.TrimPrefix(addrs[id-1].client, "http://"))
 		},
-		Member: func(m *pb.Member) {
+		EditMember: func(m *pb.Member) {
 			if m.ID <= uint64(size) {
 				m.PeerURLs = []string{addrs[m.ID-1].peer}
 			}

@@ -165,8 +165,8 @@ func (s *Server) WALMissing() bool { return !s.dir.hasWAL() }
 // Wiped reports whether the member has run before but no longer has a WAL.
 func (s *Server) Wiped() bool { return s.dir.used && !s.dir.hasWAL() }
 
-// Bytes returns the amount of memory held by files that are not shared with clones.
-func (s *Server) Bytes() int64 {
+// MemoryBytes returns the amount of memory held by files that are not shared with clones.
+func (s *Server) MemoryBytes() int64 {
 	total := s.dir.disk.Bytes()
 	if s.Initialized() {
 		total += s.dir.backend.ImageBytes()

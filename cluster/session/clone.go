@@ -46,7 +46,7 @@ const siblingBudgetDivisor = 4
 // NewSibling returns a new session with configuration c and the options of s, for side-by-side comparison.
 func (s *Session) NewSibling(c config.Config) (*Session, error) {
 	o := s.options
-	o.Budget = s.cache.budget / siblingBudgetDivisor
+	o.CheckpointBytes = s.cache.budget / siblingBudgetDivisor
 	return New(c, o)
 }
 

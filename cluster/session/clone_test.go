@@ -119,7 +119,7 @@ func TestStepCounters(t *testing.T) {
 	if n := w.Count("crash") + w.Count("put"); n != 0 {
 		t.Errorf("at the start %d commands have happened", n)
 	}
-	s.BeginStep()
+	s.BeginLessonStep()
 	if w.Commands("put") != 0 || w.Answer("") != "" {
 		t.Error("a step begins with what the step before left")
 	}

@@ -69,8 +69,8 @@ func (s *Session) panicked(c *Crash, id uint64, what string) error {
 	s.addViolation(Violation{Name: "panic", Kind: invariant.Panicked, Event: s.pos, Text: firstLine(c.Cause)})
 	var err error = &errdefs.CommandError{Reason: errdefs.InternalError, N: int64(id), Detail: firstLine(c.Cause)}
 	c.Report = s.saved(fmt.Sprintf("%s while %s after event %d\n%s", c.Cause, what, s.pos, c.stack))
-	if s.options.Crashed != nil {
-		s.options.Crashed(c)
+	if s.options.OnCrash != nil {
+		s.options.OnCrash(c)
 	}
 	s.dropLive()
 	if back := s.moveTo(s.pos); back != nil {

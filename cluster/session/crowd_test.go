@@ -89,7 +89,7 @@ func BenchmarkCrowd(b *testing.B) {
 
 // TestCheckpointsCountWhatTheyHold checks that the size estimate of checkpoints includes many pending writes.
 func TestCheckpointsCountWhatTheyHold(t *testing.T) {
-	s := begin(t, loopback, Options{Budget: 1 << 30})
+	s := begin(t, loopback, Options{CheckpointBytes: 1 << 30})
 	c := crowd{s: s, ask: write(100)}
 	c.begin(t, 99)
 	c.await(t, 1500)

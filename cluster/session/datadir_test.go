@@ -58,7 +58,7 @@ func TestOldCopyIsSaved(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	opened, err := Open(code, Options{Dir: t.TempDir()})
+	opened, err := OpenShareCode(code, Options{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}

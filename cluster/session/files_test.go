@@ -243,7 +243,7 @@ func TestExportAfterAFailure(t *testing.T) {
 // TestStop cancels a run and then starts another.
 func TestStop(t *testing.T) {
 	left, enough := 100, errors.New("enough")
-	s := begin(t, config.Config{}, Options{Stop: func() error {
+	s := begin(t, config.Config{}, Options{CheckCancel: func() error {
 		if left--; left < 0 {
 			return enough
 		}

@@ -92,8 +92,8 @@ func (f *hexHash) UnmarshalText(text []byte) error {
 
 func sumOf(text string) string { return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(text))) }
 
-// IsSaved reports whether text looks like a saved session of any version, as opposed to a script.
-func IsSaved(text string) bool {
+// IsSavedSession reports whether text looks like a saved session of any version, as opposed to a script.
+func IsSavedSession(text string) bool {
 	return strings.HasPrefix(text, "{") || strings.HasPrefix(text, formatName)
 }
 

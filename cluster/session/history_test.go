@@ -78,7 +78,7 @@ func TestPackedEventsKeepTheirPointers(t *testing.T) {
 
 // TestQuietHistoryIsSmall checks memory use when stepping an idle cluster for a long time.
 func TestQuietHistoryIsSmall(t *testing.T) {
-	s := begin(t, config.Config{Seed: 1}, Options{Budget: 1})
+	s := begin(t, config.Config{Seed: 1}, Options{CheckpointBytes: 1})
 	give(t, s, "run 2s")
 	before, events := live(), s.Pos()
 	give(t, s, "step 300")

@@ -99,7 +99,7 @@ func (w predicateState) Violations() []string {
 type count struct{ issued, faults int }
 
 // count adds n to the count of a command: 1 when it is issued, -1 when it is undone. Undoing a command issued before
-// BeginStep has no effect.
+// BeginLessonStep has no effect.
 func (s *Session) count(name string, fault bool, n int) {
 	c := s.counted[name]
 	if name == "" || c.issued+n < 0 {
@@ -112,16 +112,16 @@ func (s *Session) count(name string, fault bool, n int) {
 	s.counted[name] = c
 }
 
-// Faults returns the number of faults that the user has injected since BeginStep.
-func (s *Session) Faults() (n int) {
+// FaultCount returns the number of faults that the user has injected since BeginLessonStep.
+func (s *Session) FaultCount() (n int) {
 	for _, c := range s.counted { // order: addition is commutative
 		n += c.faults
 	}
 	return n
 }
 
-// BeginStep resets the command counts and quiz answers at the start of a lesson step.
-func (s *Session) BeginStep() {
+// BeginLessonStep resets the command counts and quiz answers at the start of a lesson step.
+func (s *Session) BeginLessonStep() {
 	s.counted, s.answers, s.latest = map[string]count{}, map[string]string{}, ""
 }
 

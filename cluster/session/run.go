@@ -33,8 +33,8 @@ type workBudget struct {
 
 // spend charges the budget for the next event and for the events skipped since the last call.
 func (s *Session) spend(sim *cluster.Cluster) error {
-	if s.options.Stop != nil {
-		if err := s.options.Stop(); err != nil {
+	if s.options.CheckCancel != nil {
+		if err := s.options.CheckCancel(); err != nil {
 			return err
 		}
 	}
@@ -54,8 +54,8 @@ func (s *Session) spend(sim *cluster.Cluster) error {
 // yield calls the Options.CheckCancel callback and ignores its result. This gives the callback a chance to run during
 // long work that cannot be canceled.
 func (s *Session) yield() {
-	if s.options.Stop != nil {
-		_ = s.options.Stop()
+	if s.options.CheckCancel != nil {
+		_ = s.options.CheckCancel()
 	}
 }
 

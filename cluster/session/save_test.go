@@ -145,7 +145,7 @@ func TestShareCode(t *testing.T) {
 		if strings.ContainsAny(code, "\n ") || len(code) > 600 {
 			t.Errorf("a code of %d characters: %s", len(code), code)
 		}
-		o, err := Open(" "+code[:20]+"\n  "+code[20:]+"\n", Options{Dir: t.TempDir()})
+		o, err := OpenShareCode(" "+code[:20]+"\n  "+code[20:]+"\n", Options{Dir: t.TempDir()})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -172,7 +172,7 @@ func TestBadCodes(t *testing.T) {
 		{"one character", code[:40] + swap(code[40]) + code[41:], "the share code is corrupted"},
 		{"a star", code[:40] + "*" + code[41:], "the share code is corrupted"},
 	} {
-		s, err := Open(c.code, Options{Dir: t.TempDir()})
+		s, err := OpenShareCode(c.code, Options{Dir: t.TempDir()})
 		if err == nil {
 			t.Errorf("%s: opened", c.name)
 			closing(t, s)
@@ -182,7 +182,7 @@ func TestBadCodes(t *testing.T) {
 	}
 }
 
-// TestACodeIsNoFile checks that IsShared distinguishes share codes from file names.
+// TestACodeIsNoFile checks that IsShareCode distinguishes share codes from file names.
 func TestACodeIsNoFile(t *testing.T) {
 	for text, want := range map[string]bool{
 		"es2-AAAA_b-9": true, "es1-AAAA": true, " es2-AAAA\r\nBBBB\n": true,
@@ -190,8 +190,8 @@ func TestACodeIsNoFile(t *testing.T) {
 
 		"": false, "es2-ana.es": false, "es2-/ana": false, "homework.es": false, "escape": false, "put x 1\nes2-A": false,
 	} {
-		if IsShared(text) != want {
-			t.Errorf("IsShared(%q) is not %t", text, want)
+		if IsShareCode(text) != want {
+			t.Errorf("IsShareCode(%q) is not %t", text, want)
 		}
 	}
 }
@@ -340,7 +340,8 @@ func TestDecompressionBomb(t *testing.T) {
 	}
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	if _, err := Open(code, Options{Dir: t.TempDir()}); err == nil || !strings.Contains(err.Error(), "share code:3: ") {
+	_, err := OpenShareCode(code, Options{Dir: t.TempDir()})
+	if err == nil || !strings.Contains(err.Error(), "share code:3: ") {
 		t.Errorf("%v; want the line of the first file", err)
 	}
 	runtime.ReadMemStats(&after)

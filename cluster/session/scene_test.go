@@ -113,7 +113,7 @@ func TestSceneIsSaved(t *testing.T) {
 		t.Fatal(err)
 	}
 	closing(t, loaded)
-	opened, err := Open(code, Options{Dir: t.TempDir()})
+	opened, err := OpenShareCode(code, Options{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,18 +14,18 @@ import (
 
 // Options configures a session. The zero value is valid.
 type Options struct {
-	Dir     string // parent of the temporary directory; defaults to the system's, in memory if possible
-	Budget  int64  // memory for checkpoints in bytes; 0 means 64 MiB
-	NoCheck bool   // disables invariant checking, for speed
-	Window  int    // minimum number of events retained; 0 means 250,000; negative means all, up to 5 million
+	Dir             string // parent of the temporary directory; defaults to the system's, in memory if possible
+	CheckpointBytes int64  // memory for checkpoints in bytes; 0 means 64 MiB
+	NoCheck         bool   // disables invariant checking, for speed
+	Window          int    // minimum number of events retained; 0 means 250,000; negative means all, up to 5 million
 
 	Files *Files // resolves file names in commands; nil means the real file system
 
 	// CheckCancel, if not nil, is called before every event. If it returns an error, the running operation is canceled;
 	// with errdefs.Aborted, a command returns reply.Interrupted instead of failing. A seek cannot be canceled.
-	Stop func() error
+	CheckCancel func() error
 
-	Crashed func(c *Crash) // if not nil, called after a recovered panic
+	OnCrash func(c *Crash) // if not nil, called after a recovered panic
 
 	// Progress, if not nil, is called periodically during long operations such as Load, with the amount of work done and
 	// the total amount. When the operation ends, even by failing, Progress is called once more with both amounts equal. If
@@ -70,7 +70,7 @@ type Session struct {
 	overwriteLine string              // previous command line, if it failed because a file exists
 	overwrite     bool                // whether the running command repeats that line
 
-	counted map[string]count // commands since BeginStep, by name
+	counted map[string]count // commands since BeginLessonStep, by name
 	answers map[string]string
 	latest  string // most recent quiz answer
 }
@@ -89,15 +89,15 @@ func New(c config.Config, o Options) (*Session, error) {
 		return nil, err
 	}
 	s := &Session{config: c, options: o, dir: h, detail: event.LevelProtocol}
-	s.cache.budget = o.Budget
-	if o.Budget <= 0 {
+	s.cache.budget = o.CheckpointBytes
+	if o.CheckpointBytes <= 0 {
 		s.cache.budget = defaultBudget
 	}
 	s.setWindow()
 	s.cur = &branch{name: "A"}
 	s.branches = []*branch{s.cur}
 	s.checkedState = func() invariant.State { return s.live }
-	s.BeginStep()
+	s.BeginLessonStep()
 	if err := s.moveTo(0); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}

@@ -141,7 +141,7 @@ func TestForwardBackForward(t *testing.T) {
 // with many checkpoints and with few.
 func TestSeekRestoresState(t *testing.T) {
 	for _, budget := range []int64{0, 1} {
-		s := begin(t, config.Config{Seed: 6}, Options{Budget: budget})
+		s := begin(t, config.Config{Seed: 6}, Options{CheckpointBytes: budget})
 		seen := map[string]map[uint64]hashes{}
 		f := faults{s: s, seed: 6}
 		for i := range uint64(240) {

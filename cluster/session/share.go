@@ -37,7 +37,7 @@ const shareWords = `spread align campaign leader --via --tag --prefix --serializ
 const maxCode = 128_000
 
 // ShareCode encodes the history up to the current position, including restored snapshots, as one line of printable
-// ASCII. It returns an error if the code would be too long for Open.
+// ASCII. It returns an error if the code would be too long for OpenShareCode.
 func (s *Session) ShareCode() (string, error) {
 	if !s.cur.root().past.complete() {
 		return "", s.savable()
@@ -65,17 +65,17 @@ func pack(text string) string {
 	return sharePrefix + base64.RawURLEncoding.EncodeToString(append(frame, deflated.Bytes()...))
 }
 
-// IsShared reports whether text looks like a share code of any version, or a link that ends in one.
-func IsShared(text string) bool { return shared.MatchString(address.ReplaceAllString(text, "")) }
+// IsShareCode reports whether text looks like a share code of any version, or a link that ends in one.
+func IsShareCode(text string) bool { return shared.MatchString(address.ReplaceAllString(text, "")) }
 
 var (
 	shared  = regexp.MustCompile(`^\s*es[0-9]+-[\w\s-]*$`)
 	address = regexp.MustCompile(`^\s*https?://[^#]*#`) // the part of a link before the code
 )
 
-// Open creates a session from a share code or a link that ends in one. It returns an errdefs.CommandError if the code
-// is corrupt or from an incompatible version.
-func Open(code string, o Options) (*Session, error) { return open(code, o, allowed) }
+// OpenShareCode creates a session from a share code or a link that ends in one. It returns an errdefs.CommandError if
+// the code is corrupt or from an incompatible version.
+func OpenShareCode(code string, o Options) (*Session, error) { return open(code, o, allowed) }
 
 func open(code string, o Options, l limits) (*Session, error) {
 	text, err := unpack(code)

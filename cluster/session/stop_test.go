@@ -9,10 +9,10 @@ import (
 )
 
 // TestAbort checks that aborting a command leaves a valid, shorter run. A seek cannot be aborted but still calls
-// Options.Stop at every event.
+// Options.CheckCancel at every event.
 func TestAbort(t *testing.T) {
 	asked, most := 0, 100
-	s := begin(t, config.Config{}, Options{Stop: func() error {
+	s := begin(t, config.Config{}, Options{CheckCancel: func() error {
 		if asked++; asked > most {
 			return &errdefs.CommandError{Reason: errdefs.Aborted}
 		}

@@ -98,7 +98,7 @@ func TestWindowSaved(t *testing.T) {
 		t.Fatal(err)
 	}
 	closing(t, l)
-	shared, err := Open(code, Options{Dir: t.TempDir()})
+	shared, err := OpenShareCode(code, Options{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -41,7 +41,7 @@ func (c *crashReporter) saveReport(crash *session.Crash) {
 		if err == nil {
 			c.file = file
 		}
-		if c.cause, c.reportHint = crash.Error(), i18n.Text("program.report"); session.IsSaved(crash.Report) {
+		if c.cause, c.reportHint = crash.Error(), i18n.Text("program.report"); session.IsSavedSession(crash.Report) {
 			c.reportHint = i18n.Text("program.kept")
 		}
 	})

@@ -60,7 +60,7 @@ func learn(t *testing.T, lesson *lessons.Lesson) *learner {
 	l.must(err)
 	m, err := tui.New(tui.Options{
 		Lesson: lesson, Loop: l.EventLoop, Theme: &dark, Lang: i18n.English,
-		Sessions:     session.Options{Dir: t.TempDir(), Stop: l.EventLoop.Yield, Progress: l.Progress},
+		Sessions:     session.Options{Dir: t.TempDir(), CheckCancel: l.EventLoop.Yield, Progress: l.Progress},
 		ServerConfig: &serving.Config{ForLessons: lessonPorts(other.Addr().(*net.TCPAddr).Port)},
 	})
 	l.must(err)

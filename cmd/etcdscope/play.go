@@ -98,7 +98,7 @@ func (a *app) openCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			s, err := session.Open(strings.Join(args, ""), o.Sessions)
+			s, err := session.OpenShareCode(strings.Join(args, ""), o.Sessions)
 			if err != nil {
 				return err
 			}

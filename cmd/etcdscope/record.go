@@ -249,7 +249,7 @@ func suggestReplace(name string, err error) error {
 // background.
 func (a *app) clipRecorder(o session.Options) func(tui.Clip) (string, error) {
 	yield := newYielder()
-	o.Stop = func() error {
+	o.CheckCancel = func() error {
 		yield()
 		return a.checkMemory()
 	}

@@ -40,7 +40,7 @@ func (w *setup) open(name string, reply func(*session.Session, *command.Call, st
 // begin opens a saved session or share code. For a scenario it returns the initial session and the script to execute.
 func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
 	text, err := name, error(nil)
-	if session.IsShared(text) {
+	if session.IsShareCode(text) {
 		name = "CODE"
 	} else if text, err = readScript(name); err != nil {
 		return nil, nil, err
@@ -53,13 +53,13 @@ func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
 		return nil, nil, err
 	}
 	o.Files = w.files
-	shared := session.IsShared(text)
-	if shared || session.IsSaved(text) {
+	shared := session.IsShareCode(text)
+	if shared || session.IsSavedSession(text) {
 		if err := w.rejectClusterFlags(name); err != nil {
 			return nil, nil, err
 		}
 		if shared {
-			s, err := session.Open(text, o)
+			s, err := session.OpenShareCode(text, o)
 			return s, nil, err
 		}
 		s, err := session.Load(name, strings.NewReader(text), o)

@@ -40,7 +40,7 @@ func (w *workspace) sessions() (session.Options, error) {
 		w.cleanUpOnSignal()
 	}
 	return session.Options{
-		Dir: w.dir.Path, Stop: w.beforeEvent, Progress: w.onReplayProgress, Crashed: w.crashReporter.saveReport,
+		Dir: w.dir.Path, CheckCancel: w.beforeEvent, Progress: w.onReplayProgress, OnCrash: w.crashReporter.saveReport,
 	}, nil
 }
 

@@ -11,10 +11,10 @@ type Live interface {
 	// Pass advances time for a short interval or until there is input. It passes non-fatal errors to report.
 	Pass(report func(error)) (typed bool, err error)
 	Serve() error
-	Connected() bool
+	HasClients() bool
 	WouldDisconnect(*command.Call) bool
 	BeforeCommand(*command.Call) error
-	Restored() int64
+	TakeRestoredRevision() int64
 }
 
 // live returns Options.Live if its session is the current one, and otherwise nil.
@@ -71,7 +71,7 @@ func (t *repl) confirmed(call *command.Call) bool {
 	}
 	if l.WouldDisconnect(call) && !again {
 		t.unconfirmed = call.Text
-		t.print(serving.Confirmation(t.lang(), t.s, call, l.Connected()) + "\n" + t.text("serve.say-again"))
+		t.print(serving.Confirmation(t.lang(), t.s, call, l.HasClients()) + "\n" + t.text("serve.say-again"))
 		return false
 	}
 	t.printError(l.BeforeCommand(call))
@@ -86,7 +86,7 @@ func (t *repl) reportRestore() {
 		return
 	}
 	t.printError(l.Serve())
-	if revision := l.Restored(); revision != 0 {
+	if revision := l.TakeRestoredRevision(); revision != 0 {
 		t.resetNarration()
 		t.say("serve.restored", "n", revision)
 	}

@@ -24,11 +24,11 @@ func (d *Listeners) ofLesson() bool { return d != nil && d.config.Lesson }
 
 // MustRun reports whether an external client is connected during a lesson. If so, virtual time must advance even if the
 // learner has paused.
-func (d *Listeners) MustRun() bool { return d.ofLesson() && d.server.Connected() }
+func (d *Listeners) MustRun() bool { return d.ofLesson() && d.server.HasClients() }
 
 // HasLessonRequest reports whether a request to a lesson is pending, in which case the lesson must show its latest
 // state.
-func (d *Listeners) HasLessonRequest() bool { return d.ofLesson() && len(d.server.Waiting()) > 0 }
+func (d *Listeners) HasLessonRequest() bool { return d.ofLesson() && len(d.server.PendingCalls()) > 0 }
 
 // finishing reports whether a lesson's members may still be completing a request that was just answered, such as a
 // compaction. That work runs in real time, because the learner expects the lesson to continue.

@@ -20,13 +20,13 @@ import (
 type Server interface {
 	Attach(*session.Session)
 	Serve() error
-	Waiting() []control.PendingCall
-	Connected() bool
-	Connections() int
+	PendingCalls() []control.PendingCall
+	HasClients() bool
+	ConnectionCount() int
 	Endpoints() []string
 	WouldDisconnect(*command.Call) bool
 	BeforeCommand(*command.Call) error
-	Restored() int64
+	TakeRestoredRevision() int64
 	Close()
 }
 
@@ -85,7 +85,7 @@ func (d *Listeners) Close() {
 }
 
 // Connected reports whether an external client is connected, in which case time must keep running.
-func (d *Listeners) Connected() bool { return d != nil && d.server.Connected() }
+func (d *Listeners) Connected() bool { return d != nil && d.server.HasClients() }
 
 // WouldDisconnect reports whether c would rewrite history that external clients have observed. It is always false in a
 // lesson.
@@ -118,13 +118,13 @@ func (d *Listeners) Serve(s *session.Session, now time.Time) (restored int64, er
 	d.woken.Store(false)
 	d.served, err = now, d.server.Serve()
 	if !d.pace.busy(now) || now.Sub(d.polled) >= pollInterval {
-		d.polled, d.waiting = now, d.server.Waiting()
+		d.polled, d.waiting = now, d.server.PendingCalls()
 		d.noteAbandonedWrite()
 		d.used = d.used || len(d.waiting) > 0
 		d.pace.observe(d.waiting, now)
 		d.stall.observe(d.waiting, s, now)
 	}
-	if restored = d.server.Restored(); restored != 0 {
+	if restored = d.server.TakeRestoredRevision(); restored != 0 {
 		d.stall = Stall{}
 	}
 	return restored, err

@@ -68,7 +68,7 @@ func (d *Listeners) connectHint(l i18n.Lang) string {
 	if !d.used {
 		return i18n.Text("serve.try").With(l, "command", d.example())
 	}
-	return i18n.Text("serve.ports").With(l, "ports", d.portList(), "n", d.server.Connections())
+	return i18n.Text("serve.ports").With(l, "ports", d.portList(), "n", d.server.ConnectionCount())
 }
 
 // describePending describes the oldest pending request and counts the others.

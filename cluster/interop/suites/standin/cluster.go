@@ -49,7 +49,7 @@ func Start(flags config.Flags, off []string, secure *tls.Config, members ...Memb
 			}
 			return members[id-1].Listen()
 		},
-		Member: func(m *pb.Member) {
+		EditMember: func(m *pb.Member) {
 			if m.ID <= uint64(len(members)) {
 				known := members[m.ID-1]
 				m.Name, m.PeerURLs, m.ClientURLs = known.Name, []string{known.PeerURL}, []string{known.ClientURL}

@@ -32,7 +32,7 @@ func start(m *tui.App) error {
 func main() {
 	err := window.Run(tui.Options{Lang: i18n.English, Start: start}, os.Stdin, os.Stdout, os.Environ())
 	var crash *session.Crash
-	if errors.As(err, &crash) && session.IsSaved(crash.Report) {
+	if errors.As(err, &crash) && session.IsSavedSession(crash.Report) {
 		fmt.Fprintln(os.Stderr, crash)
 		os.Exit(1)
 	}
