@@ -37,7 +37,7 @@ func testViewsByTouch(browser context.Context, t *testing.T, dir string) {
 	}
 	p.tapButtons("clients", "↑", "inspect")
 	p.waitFor(`document.querySelector(".play-tools [aria-current]") &&
-		document.querySelector(".play-details").textContent.includes("a=1")`)
+		document.querySelector(".play-details").textContent.includes("put by c1")`)
 }
 
 // testViewsByMouse checks that the tabs on the canvas can be clicked and that the timeline can be dragged.
