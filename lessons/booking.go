@@ -14,18 +14,19 @@ import (
 	"etcdscope/raft"
 )
 
-// After a demo, free play continues its example of named clients booking seats. Each booking uses a new key, because
-// overwriting one would look like a seat being sold twice.
+// The demos use an example in which named clients book seats. The functions in this file continue that example when the
+// user takes control after a demo. Each booking uses a new key, because overwriting one would look like a seat being
+// sold twice.
 
 // seat is the key of the first booking. Later keys are seat2, seat3 and so on.
 const seat = "seat"
 
-// IsSeat reports whether the key of a request is a seat.
+// IsSeat reports whether a request is for one of the seat keys (seat, seat2, …) that the demos use.
 func IsSeat(o *api.Op) bool { return strings.TrimRight(string(o.Key()), "0123456789") == seat }
 
 var guests = []string{"Ana", "Ben", "Carl", "Dora", "Eva", "Finn", "Gus", "Hana", "Ivo"}
 
-// Guests returns the given client names, extended with default names for the remaining clients.
+// ClientNames returns the given client names, extended with default names for the remaining clients.
 func Guests(named i18n.Names) i18n.Names {
 	all := slices.Clone(named)
 	for _, name := range guests {

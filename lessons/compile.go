@@ -172,7 +172,8 @@ func forbiddenActions() []command.Action {
 // untilLimit is the duration of "run until" without an explicit limit.
 const untilLimit = 60 * clock.Second
 
-// charge estimates the events that a command causes: one tick per member, and about as many messages.
+// charge adds the estimated number of events that a command causes to the lesson's total. The estimate is one event per
+// member and tick, and about as many messages.
 func (c *compiler) charge(call *command.Call, at int) {
 	tick := c.tick()
 	ticks := int64(0)

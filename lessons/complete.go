@@ -6,7 +6,8 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// complete reports required parts that are missing, unless an earlier problem accounts for them.
+// complete reports a problem for each required part that the lesson lacks, unless an earlier problem explains the
+// omission.
 func (r *reader) complete() {
 	l := r.lesson
 	r.completeMeta()

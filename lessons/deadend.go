@@ -27,7 +27,7 @@ func (p *Player) IsDeadEnd() (bool, error) {
 			break
 		}
 		_, _ = clone.Exec(l.Text)
-		_ = clone.ForkIfRewound() // as in act; a clone has no branches yet
+		_ = clone.ForkIfRewound() // cannot fail, because a clone has no branches yet
 		stuck = !reaches()
 	}
 	return stuck, clone.Close()

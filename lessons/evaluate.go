@@ -19,7 +19,7 @@ type stepRun struct {
 	start      position
 	startAt    clock.Time
 	commands   int      // number of commands on the branch at the start
-	checked    position // position up to which keep and never have been checked
+	checked    position // position up to which Goal.Keep and Goal.Never have been checked
 	conditions []bool   // which goal conditions currently hold
 	hints      []bool   // which hints are shown
 	answer     string   // option letter or free text
@@ -49,9 +49,9 @@ func (f Failure) Failed() bool { return f.Line > 0 }
 // waits reports whether the step's question is still unanswered.
 func (r *stepRun) waits(s *Step) bool { return s.Question != nil && r.answer == "" }
 
-// Check evaluates the current step: goal conditions and hints at the current position, and keep and never at every
-// event since the last check. Run, Exec and RunTo call it; callers that advance the session directly must call it
-// afterwards.
+// Check evaluates the current step. It checks the goal conditions and hints at the current position, and Goal.Keep and
+// Goal.Never at every event since the last check. Run, Exec and RunTo call Check; callers that advance the session
+// directly must call it afterwards.
 func (p *Player) Check() error {
 	step, run, prog, ok := p.step()
 	if !ok {
@@ -102,8 +102,8 @@ func (j *evaluator) holds(c *predicate.Predicate, at Line) bool {
 	return ok && err == nil
 }
 
-// rules checks keep, never, within and budget at the current position. It does nothing once the step has succeeded or
-// failed.
+// rules checks the goal's constraints (Keep, Never, Within and Budget) at the current position. It does nothing once
+// the step has succeeded or failed.
 func (j *evaluator) rules(step *Step, run *stepRun, prog *stepProgram) {
 	if run.met || run.failure.Failed() {
 		return

@@ -11,10 +11,10 @@ import (
 //go:embed example.md
 var example string
 
-// chineseParts matches Chinese text: on its own line, after a bar, and in the title.
+// chineseParts matches the Chinese text of a lesson file: on its own line, after a "|" separator, and in the title.
 var chineseParts = regexp.MustCompile(`(?m)^ *zh:.*\n| *\| zh:.*$|, zh: [^}]*[^ }]`)
 
-// englishParts matches English text in the same positions.
+// englishParts matches the English text of a lesson file: on its own line, after a "|" separator, and in the title.
 var englishParts = regexp.MustCompile(`(?m)^en:.*\n|\| en:[^|\n]*|en: [^}]*, `)
 
 // NewLesson returns the example lesson with the given ID and language, as a template for a new lesson.

@@ -21,14 +21,14 @@ type Lesson struct {
 	Title         i18n.String
 	TitleAt       int    // line number of the title
 	Kind          string // KindLesson, KindChallenge or KindDemo
-	Form          string // predominant type of exercise; one of forms
+	Form          string // predominant type of exercise; the variable forms lists the valid values
 	Minutes       int
 	Prerequisites []Line     // IDs of prerequisite lessons
 	NextLesson    string     // for a demo, ID of the lesson that it introduces
 	Covers        []Line     // curriculum topic IDs, such as "EL01"
 	Clients       i18n.Names // display names of the clients c1, c2, …
-	Ports         bool       // whether it is played with etcdctl in another terminal; see terminal.go
-	BuiltIn       bool       // whether it is embedded in the program, and therefore trusted
+	Ports         bool       // whether the lesson is played with etcdctl in another terminal; see terminal.go
+	BuiltIn       bool       // whether the lesson is embedded in the program, and therefore trusted
 	Scene         Scene
 	View          View
 	Goal          i18n.String // learning objective
@@ -58,8 +58,8 @@ type Scene struct {
 	Seed     uint64
 	Off      []string // sorted names of the disabled rules
 	Leader   raft.ID  // member that is elected first, or 0
-	Client   raft.ID  // member that the c key's client contacts, or 0 for any
-	Writes   []Line   // successive writes of the c key, such as "seat=ana"
+	Client   raft.ID  // member that the default client contacts, or 0 for any
+	Writes   []Line   // values written by successive presses of the c key, such as "seat=ana"
 	Commands []Line   // commands run after Leader is elected
 }
 
@@ -73,18 +73,18 @@ type View struct {
 type Step struct {
 	ID       string
 	At       int
-	Prelude  []Line // commands run before the learner acts; the film block
+	Prelude  []Line // commands run before the learner acts; the "film" block of the file
 	Text     i18n.String
 	Question *Question   // question to answer first, or nil
-	Do       i18n.String // instruction on what to press or type
-	Choices  []Choice    // alternative to Do: actions that can be chosen repeatedly
+	Do       i18n.String // tells the learner what to press or type
+	Choices  []Choice    // actions that the learner can choose repeatedly; replaces Do
 	Solution []Line      // commands that reach the goal; played automatically if WatchOnly
 	Segments []Segment   // for a demo, Solution split into narrated segments
 	Goal     Goal
 	Violates *ExpectedViolation // invariant that the step violates on purpose, or nil
 	Hints    []Hint
 	Mistakes []Mistake
-	Observe  []Line      // predicates that the text relies on; they hold after Solution
+	Observe  []Line      // predicates for the claims in the text; they must hold after Solution
 	Explain  i18n.String // shown once the goal is reached
 	Note     string      // speaker notes
 	Links    []Link
@@ -136,7 +136,7 @@ type Goal struct {
 	Conditions []Line // predicates that must all hold at the same time
 	Keep       []Line // predicates that must hold throughout the step
 	Never      []Line // predicates that must never hold during the step
-	Within     int    // time limit in ticks; if 0, only Verify applies DefaultTicks
+	Within     int    // time limit in ticks, or 0 for none (Verify then applies DefaultTicks)
 	Budget     int    // maximum number of fault commands, or -1 for no limit
 	Par        int    // fewest commands known to reach the goal, or 0
 }
@@ -174,10 +174,10 @@ type Link struct {
 	URL   string // may be empty
 }
 
-// Headline is the name in Step.Hidden for the narration of the prelude.
+// Headline is the value in Step.Hidden that hides the narration of the step's prelude.
 const Headline = "headline"
 
-// Screen returns the name of what v shows, as in the show command.
+// Screen returns the name of the view that v displays, as accepted by the show command.
 func (v View) Screen() string {
 	if v.Zoom == "" && len(v.Focus) > 0 {
 		return v.Focus[0]

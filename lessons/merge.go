@@ -4,7 +4,7 @@ import "maps"
 
 // Several instances of the program may share one progress file. Each writes back only its own changes.
 
-// MarkSaved records that the file matches p. Merge uses that state as its base.
+// MarkSaved records that the progress file now matches p. Merge detects changes relative to that state.
 func (p *Progress) MarkSaved() {
 	p.saved = make(map[string]LessonProgress, len(p.Lessons))
 	for id, l := range p.Lessons { // order: each lesson is copied by itself
@@ -27,7 +27,7 @@ func (p *Progress) Merge(file *Progress) {
 	p.unknown = file.unknown
 }
 
-// merged returns the three-way merge of one lesson's progress, with was as the base.
+// merged returns the three-way merge of one lesson's progress. The argument was is the common base.
 func merged(was, ours, theirs LessonProgress) LessonProgress {
 	out := LessonProgress{Done: ours.Done || theirs.Done, At: theirs.At}
 	out.Answers = changed(was.Answers, ours.Answers, theirs.Answers)
@@ -35,13 +35,14 @@ func merged(was, ours, theirs LessonProgress) LessonProgress {
 		out.At = ours.At
 	}
 	out.Cards = theirs.Cards
-	if was.Done || !theirs.Done { // otherwise both created the same cards, and theirs may have advanced
+	if was.Done || !theirs.Done { // if both sides completed the lesson, keep the file's review cards
 		out.Cards = changed(was.Cards, ours.Cards, theirs.Cards)
 	}
 	return out
 }
 
-// changed returns a copy of theirs with the changes from was to ours applied.
+// changed performs a three-way merge of maps. It returns a copy of the map theirs, updated with the differences between
+// the maps was and ours.
 func changed[V comparable](was, ours, theirs map[string]V) map[string]V {
 	out := maps.Clone(theirs)
 	if out == nil {

@@ -10,7 +10,8 @@ import (
 // those, and lessons use neither.
 var nested = regexp.MustCompile(`(?m)^[ \t]*(?:(>|[-+*][ \t]|[0-9]{1,9}[.)][ \t])[ \t]*){17}`)
 
-// unnested reports whether the source is free of such lines, and records a problem if not.
+// unnested reports whether the source is free of deeply nested lists and block quotes, and records a problem if it is
+// not.
 func (r *reader) unnested() bool {
 	at := nested.FindSubmatchIndex(r.src)
 	if at == nil {

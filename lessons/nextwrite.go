@@ -11,11 +11,13 @@ import (
 	"etcdscope/raft"
 )
 
-// writtenKey is the default key for writes. The letter is harmless if pressed as a shortcut by mistake.
+// writtenKey is the default etcd key for writes. It is a letter that does no harm if the user mistakes it for a
+// keyboard shortcut.
 const writtenKey = "a"
 
 // NextPut returns the command that writes the next value through the member via, or through any member if via is
-// raft.None. Outside lessons, where p is nil, it picks an idle client so that each write has its own visible outcome.
+// raft.None. Outside lessons, where p is nil, NextPut picks an idle client so that the outcome of each write is shown
+// separately.
 func NextPut(p *Player, v *state.View, via raft.ID) string {
 	client := 1
 	if p == nil {

@@ -44,7 +44,8 @@ type reader struct {
 	problems Problems
 }
 
-// unknownSection is the section under an unknown heading. Its contents are not reported again.
+// unknownSection names the section under an unknown heading. The heading is reported as a problem, and the section's
+// contents are ignored.
 const unknownSection = "?"
 
 // Parse parses a lesson. A non-nil error has type Problems and lists every problem with its file and line.
@@ -271,7 +272,7 @@ func (r *reader) paragraph(lines []Line) {
 	}
 }
 
-// once parses lines into t, and reports a problem if t is already set.
+// once parses lines into the text t, which a lesson may set only once. It reports a problem if t is already set.
 func (r *reader) once(t *i18n.String, what i18n.String, lines []Line) {
 	if !t.Empty() {
 		r.problem(lines[0].At, i18n.Text("fix.two-texts"), "what", what)

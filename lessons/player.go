@@ -129,15 +129,15 @@ func (p *Player) runPrelude(lines []Line) error {
 	return nil
 }
 
-// show records where the next playback starts, unless that is already set.
+// show records the event from which TakePlayback starts the next playback, unless one is already recorded.
 func (p *Player) show(from position) {
 	if p.playback == nil {
 		p.playback = &from
 	}
 }
 
-// TakePlayback returns the event from which the lesson itself has advanced the simulation since the last call. The UI
-// plays those events back to the learner.
+// TakePlayback returns and clears the start of the events that the lesson's own commands have produced since the last
+// call. The UI plays those events back to the learner.
 func (p *Player) TakePlayback() (from uint64, ok bool) {
 	start := p.playback
 	p.playback = nil
@@ -191,8 +191,8 @@ func (p *Player) watch() (err error) {
 	return errors.Join(err, p.Check())
 }
 
-// now returns the current position. It names the branch on which the event was first recorded, from which all branches
-// that share the event descend.
+// now returns the current position. The position refers to the branch on which the current event was first recorded,
+// because every branch that shares the event descends from that one.
 func (p *Player) now() position {
 	at, b := p.Session().Pos(), p.branch()
 	for branches := p.Session().Branches(); b.Parent != "" && at <= b.ForkAt; {
@@ -214,8 +214,8 @@ func (p *Player) branch() session.Branch {
 // commands returns the number of simulation commands on the current branch.
 func (p *Player) commands() int { return p.branch().Commands }
 
-// travel moves to a position. It stays on the current branch if that includes the position, but forks if there are
-// later commands, which would otherwise be replayed.
+// travel moves the session to a position. It stays on the current branch if that branch includes the position. If
+// commands were issued after the position, travel forks a new branch so that they are not replayed.
 func (p *Player) travel(to position) error {
 	p.jump()
 	s := p.Session()
@@ -282,7 +282,8 @@ func (p *Player) Replay() error {
 	return p.rewind()
 }
 
-// forgetLater discards the state of later steps, so that they start where this one will end.
+// forgetLater discards the saved state of the steps after the current one, so that they are replayed from wherever the
+// current step ends.
 func (p *Player) forgetLater() {
 	for i := p.at + 1; i < len(p.runs); i++ {
 		p.runs[i] = stepRun{}
@@ -444,7 +445,8 @@ func (p *Player) Choose(option string) error {
 			if err := p.act(l); err != nil {
 				return errors.Join(err, p.travel(before))
 			}
-			if !back && p.Session().Pos() < before.event { // the choice rewound, so play back from there
+			// the choice rewound the session, so playback starts at the new position
+			if !back && p.Session().Pos() < before.event {
 				p.playback, back = nil, true
 				p.show(p.now())
 			}
@@ -489,7 +491,8 @@ func (p *Player) runLines(lines []Line) error {
 	return nil
 }
 
-// act runs one line of a choice or solution. If the line rewinds, act forks so that later commands are not replayed.
+// act runs one line of a choice or solution. If the line rewinds the session, act forks a new branch so that later
+// commands are not replayed.
 func (p *Player) act(l Line) error {
 	p.jump()
 	if err := runScripted(p.Session(), l.Text, p.Exec); err != nil {

@@ -11,29 +11,29 @@ type PlayerView struct {
 	Title      i18n.String
 	Objective  i18n.String
 	Kind       string
-	StepID     string // "" at the end
-	Step       int    // from 1; Steps+1 at the end
+	StepID     string // ID of the current step, or "" if the lesson is finished
+	Step       int    // number of the current step, from 1; Steps+1 if the lesson is finished
 	Steps      int
 	Text       i18n.String   // text of the step
 	Segments   []SegmentView // narration of a demo
-	Do         i18n.String   // instruction on what to press or type
+	Do         i18n.String   // tells the learner what to press or type
 	ShellLine  string        // next etcdctl command in a lesson with ports, or ""
-	Choices    []OptionView  // alternative to Do: actions to choose from
+	Choices    []OptionView  // actions to choose from; replaces Do
 	Choice     i18n.String   // text of the latest choice
 	Chosen     bool          // whether there is a choice to undo
 	Question   *QuestionView
 	Goal       []Condition
-	Used, Par  int           // commands used in this step, and Goal.Par
+	Used, Par  int           // commands used in this step, and the fewest known to suffice
 	Met        bool          // whether the goal was reached, so that Next succeeds
-	Since      uint64        // ID of the last event before the learner's turn
-	Failure    Failure       // why the step can no longer succeed, if so
-	Explain    i18n.String   // set once the goal is reached
+	Since      uint64        // ID of the last event before the learner could act in this step
+	Failure    Failure       // why the step can no longer succeed; zero if it still can
+	Explain    i18n.String   // the step's explanation, set once the goal is reached
 	Hints      []i18n.String // hints currently shown
 	MoreHints  int           // number of hints still available on request
 	Waiting    bool          // whether time and commands are blocked until the question is answered
 	Pause      bool          // see Step.Pause
 	Hidden     []string
-	Focus      []string // see View
+	Focus      []string // names of the views to display; see View.Focus
 	Zoom       string
 	Client     raft.ID // see Scene.Client
 	Links      []Link
@@ -48,7 +48,7 @@ type PlayerView struct {
 // Condition is one line of the goal.
 type Condition struct {
 	Source string
-	Met    bool // whether it currently holds
+	Met    bool // whether the condition currently holds
 }
 
 // QuestionView is a question and the learner's answer.
@@ -72,7 +72,7 @@ type Feedback struct {
 	Given          i18n.String
 	Expected       i18n.String
 	Correct        bool
-	Confirmed      bool        // whether the run confirmed Expected; false if it diverged from the lesson
+	Confirmed      bool        // whether the simulation confirmed Expected; false if it diverged from the lesson
 	Reason         i18n.String // why the given answer is right or wrong
 	ExpectedReason i18n.String // why Expected is correct, if the given answer was wrong
 }
@@ -191,5 +191,5 @@ func (v *PlayerView) AwaitsText() bool {
 	return v.Question != nil && v.Question.Answer == "" && len(v.Question.Options) == 0
 }
 
-// Screen returns the name of what the step shows, as in the show command.
+// Screen returns the name of the view that the step displays, as accepted by the show command.
 func (v *PlayerView) Screen() string { return View{v.Focus, v.Zoom}.Screen() }

@@ -24,7 +24,8 @@ func newCards(l *Lesson, today time.Time) map[string]Card {
 
 func day(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }
 
-// Due returns up to most review questions that are due today, interleaved across lessons.
+// Due returns the review questions that are due today, interleaved across lessons. The argument most limits their
+// number.
 func (p *Progress) Due(course []Chapter, today time.Time, most int) []ReviewItem {
 	var due []ReviewItem
 	for round := 0; len(due) < most; round++ {

@@ -62,8 +62,8 @@ func (c *compiler) shell(s *Step) {
 	}
 }
 
-// BeforeJump registers f to be called before the lesson rewinds a session or runs its own commands in it. External
-// clients cannot follow either, so f must close their connections.
+// BeforeJump registers f to be called before the lesson rewinds a session or runs its own commands in it. Either would
+// confuse connected external clients, so f must close their connections.
 func (p *Player) BeforeJump(f func(*session.Session)) { p.beforeJump = f }
 
 func (p *Player) jump() {
@@ -72,7 +72,8 @@ func (p *Player) jump() {
 	}
 }
 
-// leaveStep moves to where the next step starts. Requests that etcdctl made after the goal was reached are kept.
+// leaveStep moves the session to the position at which the next step starts. Requests that etcdctl made after the goal
+// was reached are kept.
 func (p *Player) leaveStep(run *stepRun) error {
 	s := p.Session()
 	switch {

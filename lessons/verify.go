@@ -301,8 +301,9 @@ func (h *verifier) outcome(step *Step, run *stepRun, i int) {
 	h.invariants(step, i)
 }
 
-// invariants checks that invariants are violated only where the lesson expects it, and not with the named rule enabled.
-// After an expected violation others are tolerated, since one often causes more.
+// invariants checks that an invariant is violated only where the lesson expects it, and that enabling the rule that the
+// lesson blames prevents the violation. After an expected violation, further violations are tolerated, since one often
+// causes more.
 func (h *verifier) invariants(step *Step, i int) {
 	h.breaks = h.breaks && step.Scene == nil
 	if b := step.Violates; b != nil {

@@ -15,8 +15,9 @@ func violated(s *session.Session, name string) bool {
 	return slices.ContainsFunc(s.Violations(), func(v session.Violation) bool { return v.Name == name })
 }
 
-// violatedWithRule replays the lesson through step i with b's rule enabled and reports whether any invariant is still
-// violated. Command errors are ignored, because the commands may rely on what the rule forbids.
+// violatedWithRule replays the lesson through step i with the rule named by b enabled, and reports whether any
+// invariant is still violated. Command errors are ignored, because some commands may succeed only while the rule is
+// disabled.
 func (l *Lesson) violatedWithRule(i int, b *ExpectedViolation) bool {
 	first, scene := l.sceneOf(i)
 	with := *scene

@@ -78,7 +78,8 @@ func (k *checkCmd) start() error {
 	return k.run()
 }
 
-// exemptionsText lists the faults outside the fault model and the invariants that each exempts.
+// exemptionsText lists the faults that Raft is not designed to tolerate, and the invariants that each may violate
+// without failing the check.
 func exemptionsText(l i18n.Lang) string {
 	text := i18n.Text("check.excuses").In(l) + "\n"
 	for _, x := range fuzz.Exemptions() {

@@ -13,7 +13,7 @@ import (
 
 // crashReporter turns a panic into a report file and a short message, so that the user's session is not lost.
 type crashReporter struct {
-	current    *session.Session // session to save if a panic occurs outside it
+	current    *session.Session // session to save if the panic did not come from a session
 	once       sync.Once
 	cause      string      // message of the first panic, or ""
 	file       string      // path of the report, or ""

@@ -44,7 +44,7 @@ type talkLoader struct {
 	demos map[*talk.Talk]*lessons.Lesson
 }
 
-// add converts a demo into a presentation and remembers its origin.
+// add converts a demo into a presentation and records which demo the presentation came from.
 func (s *talkLoader) add(l *lessons.Lesson) (*talk.Talk, error) {
 	t, err := demoToTalk(l)
 	if err != nil {

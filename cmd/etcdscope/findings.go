@@ -20,7 +20,7 @@ type findings struct {
 	lang          i18n.Lang
 	out, progress io.Writer
 	runs          int
-	exempted      int // number of runs with an exempted violation
+	exempted      int // number of runs with a violation caused by a fault outside the fault model
 	violated      []*violatedInvariant
 	fuzz.Coverage
 }
@@ -29,7 +29,7 @@ type findings struct {
 type violatedInvariant struct {
 	name     string
 	runs     int
-	minLines int // fewest script lines that violated it
+	minLines int // length in lines of the shortest script that violated the invariant
 	failures []fuzz.Failure
 }
 
@@ -64,7 +64,8 @@ func (f *findings) invariant(name string) *violatedInvariant {
 	return f.violated[i]
 }
 
-// addFailure counts a violating run and reports whether it is shorter than all earlier ones.
+// addFailure counts a run that violated an invariant, and reports whether its script is the shortest so far for that
+// invariant.
 func (p *violatedInvariant) addFailure(b *fuzz.Failure) (sooner bool) {
 	p.runs++
 	lines := len(b.Counterexample.Lines)
@@ -144,7 +145,7 @@ func (f *findings) counts() {
 		}
 		_, _ = fmt.Fprintf(w, "%8d %s%s", f.Commands[name], name, end)
 	}
-	_ = w.Flush() // as every line of the output
+	_ = w.Flush() // write errors are ignored, as for the rest of the report
 	f.printMessage("\n", i18n.Text("check.faults"))
 	for _, code := range fuzz.FaultEffects() {
 		_, _ = fmt.Fprintf(f.out, "%8d %s\n", f.Effects[code], i18n.FaultEffect(f.lang, code))

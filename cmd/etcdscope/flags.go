@@ -25,7 +25,7 @@ type setup struct {
 	files    *session.Files // file system of the opened script
 	twin     *twin.Twin     // twin created by the script, or nil
 	lastView string         // argument of the script's last show command
-	takeOver bool           // whether the user takes over after the script
+	takeOver bool           // whether the session becomes interactive after the script
 	fast     bool           // whether to use single-machine latencies
 }
 

@@ -208,7 +208,7 @@ func makeCommand(c *control.Command) *commandJSON {
 			j.Value = validUTF8(b.Value)
 		}
 	}
-	switch o := c.Action.(type) { // tagged commands always address c1
+	switch o := c.Action.(type) { // a command with a tag always uses client c1
 	case *command.TagAction:
 		j.Client, j.Tag = 1, o.Tag
 	case *command.Proclaim:

@@ -34,7 +34,7 @@ func (a *app) playCommand() *cobra.Command {
 			if s == nil {
 				return err
 			}
-			if err != nil { // still open the session: it shows the cause
+			if err != nil { // open the session anyway, so that the user can see what caused the error
 				o.Notice = i18n.Error(a.uiLang(), err)
 			}
 			if err != nil && !a.interactive() {

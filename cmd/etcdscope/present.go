@@ -102,7 +102,8 @@ func (p *presentCmd) load(names []string) (talks []*talk.Talk, err error) {
 		default:
 			loadErr = p.dryRun(s, t)
 		}
-		if p.app.interactive() && errors.As(loadErr, new(failure)) { // the presentation will stop there and show why
+		// not fatal: the presentation will stop at the failing line and show the error
+		if p.app.interactive() && errors.As(loadErr, new(failure)) {
 			loadErr = nil
 		}
 		talks, err = append(talks, t), errors.Join(err, loadErr)

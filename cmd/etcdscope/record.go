@@ -65,7 +65,7 @@ func (a *app) recordCommand() *cobra.Command {
 	return c
 }
 
-// start records the subject named by args to all output files.
+// start records the lesson, demo or script named by args to all output files.
 func (r *recordCmd) start(args []string) error {
 	o, err := r.tuiOptions()
 	if err != nil {
@@ -121,7 +121,7 @@ func (r *recordCmd) tuiOptions() (tui.Options, error) {
 	return o, err
 }
 
-// find configures o to show the subject named by args, and returns its title.
+// find configures o to show the lesson, demo or script named by args, and returns its title.
 func (r *recordCmd) find(args []string, o *tui.Options) (title string, err error) {
 	what := args[len(args)-1]
 	l, err := findLessonOrDemo(args)
@@ -148,7 +148,7 @@ func (r *recordCmd) find(args []string, o *tui.Options) (title string, err error
 	return t.Title.In(o.Lang), nil
 }
 
-// rejectShowFlag returns an error if --show is set, for subjects that choose their own views.
+// rejectShowFlag returns an error if --show is set. It is called when the recorded content selects its own views.
 func (r *recordCmd) rejectShowFlag(what string) error {
 	if r.app.view == "" {
 		return nil
@@ -253,7 +253,7 @@ func (a *app) clipRecorder(o session.Options) func(tui.Clip) (string, error) {
 		yield()
 		return a.checkMemory()
 	}
-	o.Progress = nil // the user is not waiting
+	o.Progress = nil // a background recording shows no progress
 	return func(of tui.Clip) (file string, err error) {
 		defer func() { // a panic here must not end the program
 			if cause := recover(); cause != nil {

@@ -25,7 +25,8 @@ type autosaver struct {
 	unsaved *session.Session // session that could not be saved
 }
 
-// update is called after every user action. A session that cannot be saved restarts after a reload.
+// update saves the current state after every user action. A session that cannot be saved starts from the beginning
+// after a reload.
 func (l *autosaver) update(m *tui.App) {
 	s, now := m.UserSession(), location{}
 	if s != nil && s != l.unsaved && (s != l.saved || s.Unsaved()) {

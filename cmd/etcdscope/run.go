@@ -37,7 +37,7 @@ type runCmd struct {
 	out    string
 
 	printer etcdctl.Printer   // pending etcdctl commands of the script
-	printed map[uint64]string // their output, by event ID
+	printed map[uint64]string // output of finished etcdctl commands, by event ID
 }
 
 func (a *app) runCommand() *cobra.Command {
@@ -112,7 +112,7 @@ func (h *runCmd) run(name string, out *bufio.Writer) error {
 		h.app.enableProgress()
 	}
 	s, err := h.open(name, func(s *session.Session, c *command.Call, answer string) { h.printResult(out, s, c, answer) })
-	if s != nil && err != nil { // print the events: they show the cause
+	if s != nil && err != nil { // print the events anyway, because they show what caused the error
 		err = errors.Join(withViolations(s, err), h.report(s, out), h.reportTwin(out), h.endTwin())
 		return errors.Join(closeSession(s, err), out.Flush())
 	}

@@ -120,7 +120,7 @@ func (w *setup) cluster(t *talk.Talk) (*session.Session, error) {
 	return s, err
 }
 
-// dryRun executes t and closes s, to find errors before t is shown.
+// dryRun executes the presentation t in the session s and closes s, to find errors before t is shown.
 func (w *setup) dryRun(s *session.Session, t *talk.Talk) error {
 	return closeSession(s, errors.Join(w.execScript(s, t, nil), w.endTwin()))
 }

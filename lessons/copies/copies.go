@@ -28,9 +28,9 @@ type Model struct {
 	W, R     int // write and read quorum sizes, for Quorum
 	Primary  int // number of the primary replica, from 1
 	Replicas []Replica
-	Latest   int // latest write that can still be replicated
-	Done     int // latest such write that was acknowledged
-	MaxAcked int // latest write ever acknowledged; it is lost if greater than Done
+	Latest   int // number of the latest write that can still be replicated
+	Done     int // number of the latest acknowledged write that has not been lost
+	MaxAcked int // latest write ever acknowledged; it is lost if greater than Acked
 	last     int
 	inFlight []message
 }
@@ -65,7 +65,7 @@ type Code uint8
 // The event codes. Replica and Write are fields of Event.
 const (
 	Initial      Code = iota // nothing has happened yet
-	Requested                // the client sent Write, which at most Replica has so far
+	Requested                // the client sent Write, and no replica other than Replica has it yet
 	Arrived                  // Replica received Write
 	Acknowledged             // Write was acknowledged to the client
 	Rejected                 // too few replicas are up to serve the request
@@ -170,7 +170,8 @@ func (w *Model) replace() Event {
 	return Event{Promoted, next, has}
 }
 
-// follow makes replica n adopt the primary's value: immediately if that is older than its own, by message if newer.
+// follow makes replica n adopt the primary's value. An older value is copied immediately, and a newer one is sent as a
+// message.
 func (w *Model) follow(n int) {
 	switch c := w.copy(n); {
 	case w.Kind == Quorum || !c.Up || n == w.Primary:

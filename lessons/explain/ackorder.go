@@ -34,7 +34,7 @@ func (r *Reader) arrivals(s *Instant, leader *state.MemberView, i raft.Index) []
 		*o = ackOrder{leader.ID, leader.Raft.Term, i, yes, r.last, o.ids[:0]}
 		r.collectAcks(s)
 		if yes>>leader.ID&1 == 1 {
-			o.add(leader.ID) // it had the entry before it became leader
+			o.add(leader.ID) // the leader already had the entry when it was elected
 		}
 		slices.Reverse(o.ids)
 		for k := range leader.Raft.Progress {

@@ -47,7 +47,8 @@ func (q *explainer) origin(e *event.Event) uint64 {
 	return 0
 }
 
-// before returns the more informative of the two causes of e, or nil if e has no cause.
+// before returns the event that caused e, or nil if there is none. If e has two causes, it returns the more informative
+// one.
 func (q *explainer) before(e *event.Event) *event.Event {
 	next, other := q.event(e.Causes[0]), q.event(e.Causes[1])
 	if other != nil && (next == nil || next.Kind == event.Tick && len(next.Trace) == 0) {
@@ -123,7 +124,7 @@ func (q *explainer) state() uint64 {
 	return 0
 }
 
-// newest returns the ID of the latest event in which m traced the given kind, or 0.
+// newest returns the ID of the latest event in which member m emitted a Raft trace event of the given kind, or 0.
 func (q *explainer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
@@ -153,7 +154,7 @@ func (q *explainer) timeoutCause() uint64 {
 	return q.activeFault(func(id raft.ID) bool { return id == lead })
 }
 
-// silences reports whether the change x currently blocks the heartbeats of a leader selected by about.
+// silences reports whether the fault x currently blocks the heartbeats of a leader that the about argument selects.
 func (q *explainer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	caused, may := map[fault.Kind]HeartbeatFault{
 		fault.DiskSlowed: DiskBlocked, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost,
@@ -173,9 +174,9 @@ func (q *explainer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	return false
 }
 
-// activeFault returns the latest event whose fault is still in effect and either disables a member selected by about or
-// partitions the network. It records that one change in CauseChange, because the event's other changes may have been
-// undone.
+// activeFault returns the latest event that injected a fault which is still in effect. The fault must partition the
+// network or disable a member that the about argument selects. activeFault stores that fault in CauseChange, because
+// the event's other changes may have been undone.
 func (q *explainer) activeFault(about func(raft.ID) bool) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
@@ -192,7 +193,8 @@ func (q *explainer) activeFault(about func(raft.ID) bool) uint64 {
 	return 0
 }
 
-// lasts reports whether the change x still disables a member selected by about or still partitions the network.
+// lasts reports whether the fault x still partitions the network or still disables a member that the about argument
+// selects.
 func (q *explainer) lasts(x *fault.Change, about func(raft.ID) bool) bool {
 	switch x.Kind {
 	case fault.Killed, fault.PowerLost, fault.Paused:

@@ -83,7 +83,7 @@ func (r *Reader) SteadyState(s *Instant) Situation {
 // withQuorum returns m with its quorum and safety fields filled in.
 func (g *Connectivity) withQuorum(m Situation) Situation {
 	conf := g.confOf(&m)
-	// otherwise keep the voter count at the time of the decision
+	// Unless the configuration is joint, keep a voter count that was recorded at the time of the election or commit.
 	if m.Joint = len(conf.VotersOutgoing) > 0; m.Joint || m.Voters == 0 {
 		m.Voters = len(conf.Voters)
 	}
@@ -92,9 +92,9 @@ func (g *Connectivity) withQuorum(m Situation) Situation {
 	return m
 }
 
-// violation returns the first invariant violation. Like other decisive situations it expires, so that later events are
-// reported too. If an acknowledged write was lost, it returns LostWrite instead, which is reported until the next
-// fault.
+// violation returns the situation for the first invariant violation. The situation is reported only for a limited time,
+// so that later events are reported too. If an acknowledged write was lost, violation returns a LostWrite situation
+// instead, which is reported until the next fault.
 func (r *Reader) violation(s *Instant) (Situation, bool) {
 	if s.Violation.Name == "" {
 		return Situation{}, false
@@ -134,13 +134,13 @@ func (r *Reader) latest(s *Instant) (Situation, bool) {
 	return best, found
 }
 
-// lifetime returns how long a situation is reported after its event. Non-decisive situations last longer, so that they
-// are shown once the decisive one that outranked them has expired.
+// lifetime returns how long a situation is reported after its event. Minor situations last longer than decisive ones
+// (see Kind.IsDecisive), so that a minor situation can still be shown after the decisive one that hid it has expired.
 func (r *Reader) lifetime(s *Instant, n *Situation) clock.Time {
 	switch {
 	case n.Kind.IsDecisive():
 		return linger * flight(s.View)
-	case n.Kind == WatchEvent: // it immediately follows the commit
+	case n.Kind == WatchEvent: // a watch event immediately follows the commit
 		return horizon(s.View)
 	}
 	return linger * flight(s.View) * 3 / 2
@@ -153,10 +153,10 @@ func (r *Reader) holds(n *Situation) bool {
 	case Elected:
 		m := g.Member(n.Member)
 		return m != nil && m.IsLeader() && m.Raft.Term == n.Term &&
-			granted(m) >= g.Quorum // the voters may have changed since
+			granted(m) >= g.Quorum // the set of voters may have changed since the election
 	case Crashed:
 		m := g.Member(n.Member)
-		return m != nil && !m.Up && len(m.Disk.Files) > 0 // a member with a wiped disk has kept nothing
+		return m != nil && !m.Up && len(m.Disk.Files) > 0 // a member with a wiped disk has no state left to report
 	case PowerLost, Stopped, AlreadyBootstrapped, PeersUnreachable, NotAMember:
 		return !g.Running(n.Member)
 	case AlreadyVoted:
@@ -170,7 +170,7 @@ func (r *Reader) holds(n *Situation) bool {
 		return m != nil && m.Paused
 	case Committed:
 		l := g.leaderWith(n)
-		// The voters may have changed since.
+		// The set of voters may have changed since the entry was committed.
 		return l == nil || replicaCount(l, n.Index) >= g.quorumOf(len(l.Raft.Conf.Voters))
 	case Partitioned:
 		return g.Groups > 1
@@ -190,8 +190,8 @@ func (r *Reader) holds(n *Situation) bool {
 	return true
 }
 
-// late reports whether a vote was requested after the term's leader had been elected. Before that, the campaign is more
-// important than a rejected vote.
+// late reports whether a vote was requested after the term's leader had been elected. Only such rejections are
+// reported; until a leader is elected, the campaign itself is more important.
 func (r *Reader) late(n *Situation) bool {
 	lead := r.conn.Leader
 	return lead != nil && lead.Raft.Term == n.Term && !slices.ContainsFunc(r.notes, func(m Situation) bool {
@@ -237,8 +237,8 @@ func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 	return Situation{}, false
 }
 
-// campaign returns the election that could change the leader. While the leader can commit, it ignores candidates that
-// are disconnected from it or have not yet learned that they lost the term.
+// campaign returns the election in progress, if it could change the leader. While the current leader can commit,
+// campaign ignores candidates that are disconnected from that leader or do not yet know that they lost the election.
 func (r *Reader) campaign() (Situation, bool) {
 	g := &r.conn
 	cand := g.candidate()
@@ -249,7 +249,7 @@ func (r *Reader) campaign() (Situation, bool) {
 	m := Situation{Kind: Campaign, Member: cand.ID, Term: cand.Raft.Term}
 	if cand.Raft.Role == raft.PreCandidate {
 		m.Kind, m.Term = PreVote, cand.Raft.Term+1
-		// If its requests were lost, the next timeout decides.
+		// If the pre-vote requests were lost, nothing happens until the next election timeout.
 		unheard := !g.votesInFlight(cand) && len(cand.Raft.Votes) <= 1
 		// If too few members remain, NoQuorum is more informative than a futile pre-vote.
 		return m, g.CanCommit || g.MaxConnected >= g.Quorum && !unheard
@@ -260,8 +260,8 @@ func (r *Reader) campaign() (Situation, bool) {
 	return m, true
 }
 
-// unaware returns a member that is still campaigning just after a partition has healed. That is not reported as an
-// election, because the leader's next heartbeat ends it.
+// unaware returns a Healed situation for a member that is still campaigning just after a partition has healed. The
+// campaign is not reported as an election, because the leader's next heartbeat will end it.
 func (r *Reader) unaware() (Situation, bool) {
 	g := &r.conn
 	cand := g.candidate()
@@ -270,7 +270,7 @@ func (r *Reader) unaware() (Situation, bool) {
 		return Situation{}, false
 	}
 	fresh := slices.ContainsFunc(r.notes, func(n Situation) bool { return n.Kind == Healed })
-	// No rejection has arrived, so its requests were lost.
+	// If the candidate has received no rejection and nothing is in flight, its vote requests were lost.
 	unheard := !g.votesInFlight(cand) && granted(cand) == len(cand.Raft.Votes)
 	return Situation{Kind: Healed, Member: cand.ID, Peer: g.Leader.ID}, fresh || unheard
 }

@@ -16,7 +16,7 @@ import (
 // noteResponse records a client's response or timeout.
 func (r *Reader) noteResponse(s *Instant, e *event.Event) {
 	o := find(s.View, e.Op)
-	// the client retried after this response
+	// Skip internal operations, and responses after which the client retried.
 	if o == nil || o.Parent != 0 || o.State == api.OpPending || o.ReturnTime != e.At {
 		return
 	}
@@ -175,7 +175,7 @@ func (r *Reader) noteChange(e *event.Event, x *fault.Change) {
 		r.note(e, Situation{Kind: ClientPaused, Client: x.Client})
 	case fault.ClientResumed:
 		r.note(e, Situation{Kind: ClientResumed, Client: x.Client})
-	case fault.Partitioned: // holds checks later whether it is still partitioned
+	case fault.Partitioned: // Reader.holds checks later whether the partition still exists
 		r.note(e, Situation{Kind: Partitioned})
 	case fault.Healed:
 		r.note(e, Situation{Kind: Healed})
@@ -202,7 +202,8 @@ func (r *Reader) noteStart(e *event.Event, x *fault.Change) {
 			r.note(e, Situation{Kind: downKind(o), Member: id})
 			return
 		case o.DownWithError():
-			r.note(e, Situation{Kind: Stopped, Member: id, Uncertain: x.ReplacedData}) // its own disk is intact
+			// with replaced data, the member's own disk is not at fault
+			r.note(e, Situation{Kind: Stopped, Member: id, Uncertain: x.ReplacedData})
 			return
 		case o.Incarnation < 2:
 		default:

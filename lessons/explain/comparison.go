@@ -81,7 +81,8 @@ func (d *Milestones) Read(history func(id uint64) *event.Event, to uint64) {
 	}
 }
 
-// add records the first occurrence of x. A restart replays many events.
+// add records the milestone x unless it is already recorded. Duplicates occur because a restarted member replays its
+// log.
 func (d *Milestones) add(e *event.Event, x milestone) {
 	if _, known := d.first[x]; !known {
 		d.first[x] = len(d.entries)
@@ -168,7 +169,8 @@ func (d *Milestones) noteTrace(e *event.Event, f *raft.TraceEvent) {
 	}
 }
 
-// at returns the write at index i of a log whose last term is term. It relies on terms never decreasing within a log.
+// at returns the write at index i of a log whose last entry has the given term. It relies on terms never decreasing
+// within a log.
 func (d *Milestones) at(term raft.Term, i raft.Index) *write {
 	var newest logged
 	for _, l := range d.logged[i] {
@@ -240,7 +242,7 @@ type Divergence struct {
 	Member   raft.ID
 	Value    Value
 	At       clock.Time
-	InSecond bool    // whether it occurred in the second run
+	InSecond bool    // whether the milestone occurred in the second run rather than the first
 	Peer     raft.ID // for Elected, the other run's leader at that time
 }
 
@@ -254,7 +256,7 @@ func FindDivergence(left, right *Milestones, now, tolerance clock.Time) Divergen
 	return p
 }
 
-// without returns the first milestone of d that other lacks.
+// without returns the first milestone of the run d that did not occur in the run other.
 func (d *Milestones) without(other *Milestones, now, tolerance clock.Time) Divergence {
 	past := d.past()
 	for i := range past {
@@ -281,7 +283,7 @@ func (d *Milestones) without(other *Milestones, now, tolerance clock.Time) Diver
 	return Divergence{}
 }
 
-// leader returns the winner of the n-th election, if there was one by then.
+// leader returns the winner of the n-th election, if that election had taken place by the given time.
 func (d *Milestones) leader(n int, by clock.Time) raft.ID {
 	for _, x := range d.past() {
 		if x.kind == Elected && x.n == n && x.at <= by {
@@ -297,5 +299,5 @@ type Comparison struct {
 	Violated     [2]string // name of the violated invariant, or ""
 	Divergence   Divergence
 	Lost         Situation // a write acknowledged in both runs and lost in one; zero if none
-	LostInSecond bool      // whether it was lost in the right run
+	LostInSecond bool      // whether Lost was lost in the right run rather than the left
 }

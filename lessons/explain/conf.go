@@ -4,8 +4,8 @@ import (
 	"etcdscope/raft"
 )
 
-// confOf returns the configuration in which the quorum of m is counted. A candidate uses its own, which may be older
-// than the leader's.
+// confOf returns the Raft configuration in which the quorum for the situation m is counted. A candidate uses its own
+// configuration, which may be older than the leader's.
 func (g *Connectivity) confOf(m *Situation) *raft.ConfState {
 	switch m.Kind {
 	case PreVote, Campaign, SplitVote, Elected:

@@ -18,7 +18,7 @@ type Connectivity struct {
 	CanCommit      bool              // whether Leader reaches a quorum and its heartbeats arrive
 	Quorum, Voters int               // quorum size and number of voters
 	Up             int               // number of running voters
-	MaxConnected   int               // most running voters that any one voter reaches, including itself
+	MaxConnected   int               // largest number of running voters that one voter reaches, including itself
 	Groups         int               // number of network partitions; 1 if the network is connected
 	side           [config.MaxNodes]int
 }
@@ -143,7 +143,7 @@ func (g *Connectivity) group() {
 	}
 }
 
-// spread adds member i+1 and all members transitively linked to it to the next partition.
+// spread assigns member i+1, and every member linked to it directly or indirectly, to a new partition.
 func (g *Connectivity) spread(i int) {
 	g.side[i] = g.Groups
 	for j := range g.View.Members {
@@ -183,8 +183,8 @@ func (g *Connectivity) count() {
 	}
 }
 
-// Minority returns the leader and the voters that follow it in ID order, as many as possible without forming a
-// majority. Members that are down are chosen first, so that the remaining voters can make progress.
+// Minority returns the largest group of voters that includes the leader but is not a majority. It takes the voters
+// after the leader in ID order, preferring members that are down, so that the remaining voters can make progress.
 func (g *Connectivity) Minority() []raft.ID {
 	voters := g.View.Voters()
 	first := voters[0]

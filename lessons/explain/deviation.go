@@ -8,7 +8,7 @@ import (
 // Deviation lists the settings that can make a run behave differently from etcd.
 type Deviation struct {
 	Off          []string // rules that are disabled here but enabled in etcd
-	ShortTimeout bool     // whether a slow leader may be replaced that etcd's longer timeout would tolerate
+	ShortTimeout bool     // whether the election timeout may depose a slow leader that etcd's default would keep
 }
 
 // DeviationFromEtcd returns the deviations that apply to v.

@@ -15,8 +15,8 @@ type Diagnosis struct {
 	Cause    Cause
 	Member   raft.ID
 	Rule     string
-	From, To int64  // revisions
-	Event    uint64 // ID of the event that introduced it, or 0 if it was present from the start
+	From, To int64  // for RevisionRolledBack, the revisions before and after the restore
+	Event    uint64 // ID of the event that introduced Cause, or 0 if it was present from the start
 }
 
 // Cause is a type of fault or setting that can lead to an invariant violation.
@@ -45,8 +45,8 @@ var causeScope = [NumCauses]string{
 	RevisionRolledBack: "watch_ordered watch_complete", RequestDuplicated: "write_once", LeaseRead: "linearizable",
 }
 
-// ruleScope lists, by rule name prefix, the invariants that disabling a rule can violate. All other rules can violate
-// any.
+// ruleScope lists, by rule name prefix, the invariants that can be violated when a rule is disabled. Disabling a rule
+// that is not listed can violate any invariant.
 var ruleScope = []struct{ rules, promises string }{
 	{"lock-", "lock_fencing"},
 	{"session-", "lock_fencing lease_keys"},
@@ -70,7 +70,7 @@ func (x *Diagnosis) mayViolate(name string) bool {
 // diagnose searches the history up to the violation in m for the most likely cause of violating the named invariant.
 func (s *Instant) diagnose(name string, m *Situation) Diagnosis {
 	var best hypothesis
-	for _, x := range s.hypotheses(m.Violation.Event) { // the latest wins ties
+	for _, x := range s.hypotheses(m.Violation.Event) { // of equally likely causes, the latest wins
 		if x.tookEffect && x.mayViolate(name) && (best.Cause == NoCause || x.compare(&best, m) >= 0) {
 			best = x
 		}
@@ -94,7 +94,7 @@ func (s *Instant) hypotheses(until uint64) (all []hypothesis) {
 		switch {
 		case e == nil: // no longer in the history
 			continue
-		case id > until: // later events only show which rules were still enabled
+		case id > until: // events after the violation are read only to learn which rules were enabled
 			all = slices.DeleteFunc(all, func(x hypothesis) bool { return x.Event == 0 && switches(e, fault.RuleOff, x.Rule) })
 			continue
 		case e.Kind == event.Apply:

@@ -11,7 +11,7 @@ import (
 // DroppedEntry is an entry that was truncated from a member's log.
 type DroppedEntry struct {
 	Member raft.ID
-	Event  uint64 // ID of the event that truncated it
+	Event  uint64 // ID of the event that truncated the entry
 	raft.Entry
 }
 
@@ -47,7 +47,7 @@ func (r *Reader) PendingWrite(s *Instant) (Situation, bool) {
 				break
 			}
 			v := r.WriteOf(s.View, &e)
-			if v.IsZero() || opOf(s.View, e.Term, i) == nil { // no client waits for it
+			if v.IsZero() || opOf(s.View, e.Term, i) == nil { // no client is waiting for this entry
 				continue
 			}
 			w := Situation{Kind: Replicating, Value: v, Term: e.Term, Index: i}
@@ -72,7 +72,8 @@ func (r *Reader) decided(i raft.Index) bool {
 	})
 }
 
-// Replicas returns the voters that store the write of m, in ID order, whether or not the leader knows of them.
+// Replicas returns the voters that store the write described by the situation m, in ID order, whether or not they have
+// acknowledged it to the leader.
 func (r *Reader) Replicas(m *Situation) Tally {
 	g := &r.conn
 	if g.Conf == nil {
@@ -84,7 +85,7 @@ func (r *Reader) Replicas(m *Situation) Tally {
 	}
 	return g.rows(g.Conf, order, func(row *Row, id raft.ID) {
 		o := g.Member(id)
-		if o == nil || !o.Up && len(o.Disk.Files) == 0 { // its log was deleted
+		if o == nil || !o.Up && len(o.Disk.Files) == 0 { // the member's log was deleted
 			return
 		}
 		e, ok := o.Raft.Entry(m.Index)

@@ -17,8 +17,8 @@ import (
 type Electability struct {
 	Member  raft.ID
 	CanWin  bool
-	Votes   Members     // the members whose votes it has or can get, itself included
-	Blocker VoteBlocker // why it cannot win
+	Votes   Members     // members whose votes Member has or can get, including its own
+	Blocker VoteBlocker // why Member cannot win
 }
 
 // VoteBlocker is the reason why a member does not get a vote or does not start a campaign.
@@ -28,9 +28,9 @@ type VoteBlocker uint8
 // one with the lowest value is reported.
 const (
 	NotBlocked         VoteBlocker = iota
-	BlockedByClock                 // its clock is stopped, so its election timer never expires
-	BlockedByDisk                  // its disk is too slow to send vote requests in time
-	CandidateHasLeader             // it will hear from a leader before its timer expires
+	BlockedByClock                 // the candidate's clock is stopped, so its election timer never expires
+	BlockedByDisk                  // the candidate's disk is too slow for it to send vote requests in time
+	CandidateHasLeader             // the candidate will hear from a leader before its timer expires
 	VoterAlreadyVoted              // the voter has voted for another member in this term, or is in a later term
 	LogTooOld                      // the voter's log is more up to date than the candidate's
 	VoterHasLeader                 // the voter still hears from another leader
@@ -61,7 +61,7 @@ func (g *Connectivity) electability(c *state.MemberView) Electability {
 	if out.CanWin || campaigning && out.Blocker == VoterAlreadyVoted {
 		return out
 	}
-	for _, m := range g.View.Members { // it will learn of later terms
+	for _, m := range g.View.Members { // the candidate will learn of any later term
 		term = max(term, m.Raft.Term+1)
 	}
 	out = g.attempt(c, term, 1)
@@ -71,10 +71,12 @@ func (g *Connectivity) electability(c *state.MemberView) Electability {
 	return out
 }
 
-// maxAttempts bounds the campaigns simulated while waiting for voters with slow clocks to give up on a silent leader.
+// maxAttempts is the maximum number of successive campaigns that are simulated for one candidate. Several may be
+// needed, because a voter with a slow clock takes longer to give up on a silent leader.
 const maxAttempts = 10
 
-// attempt predicts whether c wins term after the given number of failed campaigns.
+// attempt predicts whether the candidate c wins the election of the given term, after the given number of failed
+// campaigns.
 func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, failed int) Electability {
 	out := Electability{Member: c.ID}
 	requestTime := g.campaignTime(c)
@@ -98,7 +100,7 @@ func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, failed int) 
 	out.Blocker = VoterUnreachable
 	for h := VoterAlreadyVoted; h < VoterUnreachable; h++ {
 		if out.Votes.Len()+against[h] >= g.quorumOf(len(c.Raft.Conf.Voters)) {
-			out.Blocker = h // it would win without this blocker
+			out.Blocker = h // the candidate would win without this blocker
 			break
 		}
 	}
@@ -258,7 +260,8 @@ func (g *Connectivity) requestDelivered(c, v *state.MemberView) bool {
 	})
 }
 
-// inLease reports whether v would ignore c's request because it has heard from a leader within the election timeout.
+// inLease reports whether the voter v would ignore the vote request of candidate c because v has heard from a leader
+// within the election timeout.
 func (g *Connectivity) inLease(c, v *state.MemberView, requestTime clock.Time, failed int) bool {
 	switch {
 	case v.Raft.Lease == 0, g.isTransferee(c):

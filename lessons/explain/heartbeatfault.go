@@ -30,8 +30,9 @@ const (
 // never is later than any simulated time.
 const never = clock.Time(math.MaxInt64)
 
-// heartbeatFault returns the reason why new messages from lead do not reach to, or NoHeartbeatFault. A busy disk counts
-// while it is busy, and a lossy link once a heartbeat is overdue.
+// heartbeatFault returns the reason why new messages from the leader do not reach the given member, or
+// NoHeartbeatFault. A slow disk is a fault only while the leader is blocked on it, and a lossy link only once a
+// heartbeat is overdue.
 func (g *Connectivity) heartbeatFault(lead, to *state.MemberView) HeartbeatFault {
 	l := g.Link(lead.ID, to.ID)
 	switch {
@@ -94,13 +95,14 @@ func (g *Connectivity) nextHeartbeat(m *state.MemberView) clock.Time {
 	return next
 }
 
-// leads reports whether lead is a leader that m would follow.
+// leads reports whether the member m would accept lead as its leader.
 func (g *Connectivity) leads(lead, m *state.MemberView) bool {
 	return lead != m && lead.IsLeader() && lead.Raft.Term >= m.Raft.Term && !g.View.ClusterIDMismatch(lead, m) &&
 		!knowsRemoved(m, lead)
 }
 
-// knowsRemoved reports whether m knows that from was removed from the cluster, and therefore rejects its messages.
+// knowsRemoved reports whether the member m knows that the sender, from, was removed from the cluster. If so, m rejects
+// the sender's messages.
 func knowsRemoved(m, from *state.MemberView) bool { return slices.Contains(m.Removed, uint64(from.ID)) }
 
 // lastTimerReset returns the arrival time of the last message already sent by a leader that will reset m's election

@@ -12,17 +12,17 @@ import (
 // hypothesis is a candidate Diagnosis together with what the history shows about its effects.
 type hypothesis struct {
 	Diagnosis
-	tookEffect  bool   // whether it has had an effect
+	tookEffect  bool   // whether the suspected cause has had an observable effect
 	cleared     bool   // whether the rule was enabled again or the disk repaired
 	unpersisted uint64 // bit set of event kinds whose data the disk acknowledged but did not persist
 }
 
-// later marks the causes that take effect only later, if at all.
+// later is true for the causes that have no effect when they are introduced, and may never have one.
 var later = [NumCauses]bool{
 	FsyncIgnored: true, SyncFailed: true, DataWiped: true, ForcedNewCluster: true, DataReplaced: true,
 }
 
-// follow updates x with any effect that the later event e shows.
+// follow updates the hypothesis x if the later event e shows that its cause took effect or was removed.
 func (x *hypothesis) follow(e *event.Event) {
 	own := e.Member == x.Member && e.Kind != event.UserCommand
 	switch x.Cause {
@@ -32,13 +32,13 @@ func (x *hypothesis) follow(e *event.Event) {
 		x.followLostFsync(e, own)
 	case SyncFailed:
 		x.tookEffect = x.tookEffect || own && e.DiskFailed
-	case DataWiped, ForcedNewCluster, DataReplaced: // the start may fail
+	case DataWiped, ForcedNewCluster, DataReplaced: // these causes take effect only if the member starts successfully
 		x.tookEffect = x.tookEffect || own && e.Kind != event.Lost ||
 			e.Err == "" && e.HasMemberChange(x.Member, fault.Started)
 	}
 }
 
-// switches reports whether e enables or disables the rule, as selected by how.
+// switches reports whether the event e toggles the hypothesis's rule in the direction given by how.
 func switches(e *event.Event, how fault.Kind, rule string) bool {
 	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind == how && x.Rule == rule })
 }
@@ -56,9 +56,9 @@ func (x *hypothesis) followLostFsync(e *event.Event, own bool) {
 	}
 }
 
-// compare returns a positive number if x explains the violation better than o. It prefers a diagnosis introduced by the
-// violating event, then one still in effect, then one on an involved member, and finally the Cause with higher
-// precedence.
+// compare returns a positive number if the hypothesis x explains the violation better than o. It prefers a cause
+// introduced by the violating event, then a cause that is still in effect, then a cause on a member involved in the
+// violation, and finally the Cause with higher precedence.
 func (x *hypothesis) compare(o *hypothesis, m *Situation) int {
 	score := func(x *hypothesis) (n int) {
 		if x.Event == m.Violation.Event {

@@ -6,15 +6,15 @@ type Announcement uint8
 // The announcement policies.
 const (
 	AnnounceAtEnd    Announcement = iota // at the end of a step, if nothing else was announced
-	AnnounceOnEvent                      // when an event produces it
-	AnnounceOnChange                     // whenever the state changes to it
+	AnnounceOnEvent                      // when an event produces the situation
+	AnnounceOnChange                     // whenever the cluster enters the situation
 )
 
 // importance holds the presentation priorities of a Kind.
 type importance struct {
-	rank     uint8        // the highest-ranking recent situation is shown; 0 shows it only when paused on its event
-	decisive bool         // whether it has a lasting effect; it is highlighted, and shown longer in playback
-	announce Announcement // when it is announced
+	rank     uint8        // priority among recent situations; if 0, shown only when paused on its event
+	decisive bool         // whether the situation is highlighted, and shown longer in playback
+	announce Announcement // when the situation is announced
 }
 
 // faultRank is the rank of situations that disable members or links.

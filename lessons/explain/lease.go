@@ -8,7 +8,7 @@ import (
 	"etcdscope/raft"
 )
 
-// Changes returns the effect of a log entry on the keys: a client's write, or the deletion of a key whose lease the
+// EntryEffect returns the effect of a log entry on the keys: a client's write, or the deletion of a key whose lease the
 // entry revokes.
 func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
 	if value := r.WriteOf(v, e); !value.IsZero() {
@@ -33,7 +33,7 @@ func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
 	return Value{}
 }
 
-// leaseWrites is the number of entries before a lease revocation that are searched for the lease's latest key.
+// leaseWrites is how many log entries before a lease revocation are searched for the last key attached to the lease.
 const leaseWrites = 64
 
 // owner returns the client that was granted a lease or keeps it alive, or 0 if the view no longer has that operation.

@@ -73,7 +73,8 @@ func (g *Connectivity) deadlock() (Situation, bool) {
 	return Situation{}, false
 }
 
-// awaited returns the lock operation directly ahead of the waiter o if it holds the lock, and nil otherwise.
+// awaited returns the lock operation directly ahead of the waiting operation o in the queue. It returns nil if that
+// operation does not hold the lock.
 func (g *Connectivity) awaited(o *api.Op) *api.Op {
 	if o.Kind() != opcode.ClientLock || o.Contender == nil || o.Contender.State != api.LockWaiting {
 		return nil

@@ -28,9 +28,9 @@ func (r *Reader) lostWrite(s *Instant) (Situation, bool) {
 	return Situation{}, false
 }
 
-// lost reports whether an acknowledged write is lost: either no member has it, or a leader that can commit lacks it. In
-// the second case it also returns that leader, since the write may still be recovered from other members. A leader of
-// an earlier term does not count.
+// lost reports whether an acknowledged write is lost: either no member has the write, or a leader that can commit lacks
+// it. In the second case lost also returns that leader, since other members may still have the write. Leaders of terms
+// before the write's term are ignored.
 func (r *Reader) lost(o *api.Op) (without raft.ID, lost bool) {
 	have := r.holders(o)
 	g := &r.conn

@@ -22,7 +22,7 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 	if s.Change != nil && e.ID == s.Pos {
 		r.noteChange(e, s.Change)
 	} else {
-		for i := range slices.Backward(e.Changes) { // the last note wins, so the first change is noted last
+		for i := range slices.Backward(e.Changes) { // later notes take precedence, so the first change is recorded last
 			r.noteChange(e, &e.Changes[i])
 		}
 	}
@@ -120,7 +120,7 @@ func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	}
 }
 
-// dropped records the latest client write that a log truncated, and the number of truncated writes.
+// dropped records a log truncation: the latest client write that was removed, and the number of removed writes.
 func (r *Reader) dropped(s *Instant, e *event.Event) {
 	writes := 0
 	for i := range e.DroppedEntries {

@@ -25,11 +25,11 @@ const (
 	ReadNotFound        OutcomeKind = "read-nothing"
 	ReadFailed          OutcomeKind = "read-failed"
 	WritePending        OutcomeKind = "waits"
-	WriteLacksQuorum    OutcomeKind = "short" // it has too few replicas
+	WriteLacksQuorum    OutcomeKind = "short" // the write has too few replicas to commit
 	WriteDone           OutcomeKind = "done"
 	WriteDropped        OutcomeKind = "dropped"
 	WriteRejected       OutcomeKind = "refused"
-	AbandonedPending    OutcomeKind = "untold" // the client has timed out
+	AbandonedPending    OutcomeKind = "untold" // the client has timed out, but the write may still commit
 	AbandonedUnproposed OutcomeKind = "untold-nowhere"
 	AbandonedCommitted  OutcomeKind = "untold-done"
 	AbandonedTruncated  OutcomeKind = "untold-dropped"

@@ -2,9 +2,9 @@ package explain
 
 import "etcdscope/raft"
 
-// asDecided sets the situation's voter count and quorum to those at the time of the decision selected by is, since
-// membership may have changed. It returns the number of voters that had agreed, or 0 if there was no such decision or
-// the configuration is joint.
+// asDecided sets the situation's voter count and quorum to their values at the time of a past election or commit, since
+// membership may have changed. The predicate argument selects that election or commit. asDecided returns the number of
+// voters that had agreed, or 0 if no event matches or the configuration is joint.
 func (q *explainer) asDecided(is func(f *raft.TraceEvent) bool) int {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)

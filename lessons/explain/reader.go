@@ -15,9 +15,9 @@ type Instant struct {
 	Pos       uint64                       // ID of the latest event
 	Event     func(id uint64) *event.Event // looks up an event; nil if there is no history
 	Paused    bool                         // whether playback is paused, which favors the latest event
-	Finished  bool                         // whether the sequence after Since is over and its outcome is wanted
-	Since     uint64                       // ID of the last event before that sequence
-	Brief     bool                         // whether the sequence is short, so that minor events count
+	Finished  bool                         // whether the events after Since are complete and should be summarized
+	Since     uint64                       // ID of the last event before the events to be described
+	Brief     bool                         // whether few events follow Since, so that minor ones are reported too
 	Violation invariant.Violation          // first invariant violation, if any
 	Change    *fault.Change                // if set, the only change of the latest event to consider
 }
@@ -27,7 +27,7 @@ type Instant struct {
 type Reader struct {
 	notes  []Situation  // situations produced by the recent events
 	last   *event.Event // latest event read
-	ends   bool         // whether notes covers the longer window of Instant.Finished
+	ends   bool         // whether notes covers the longer time window used if Instant.Finished is set
 	order  ackOrder
 	conn   Connectivity
 	blamed diagnosisCache
@@ -38,7 +38,7 @@ type Reader struct {
 // linger is how long a situation is reported after its event, in message latencies.
 const linger = 2
 
-// conclusionWindow is how much further back a conclusion is searched for, in message latencies.
+// conclusionWindow is how much further back the history is searched if Instant.Finished is set, in message latencies.
 const conclusionWindow = 30
 
 // lookBack is the maximum number of events read for one situation.
@@ -58,8 +58,8 @@ func flight(v *state.View) clock.Time {
 // Connectivity returns the connectivity at the instant that was read last.
 func (r *Reader) Connectivity() *Connectivity { return &r.conn }
 
-// follow rebuilds the notes from the recent events. It does so for every new view, because notes depend on the current
-// state and must match those of a new Reader.
+// follow rebuilds r.notes from the recent events. The notes are rebuilt for every new view, because they depend on the
+// current state and must equal those that a new Reader would compute.
 func (r *Reader) follow(s *Instant) {
 	var last *event.Event
 	if s.Event != nil {

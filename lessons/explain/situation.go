@@ -25,7 +25,7 @@ const (
 	CheckQuorumFailed   // Member stepped down because it did not hear from a quorum
 	LeaderWithoutQuorum // Member is leader but reaches too few members to commit
 	SilentLeader        // a quorum does not hear the leader Member, because of HeartbeatFault
-	TwoLeaders          // Member is leader with a quorum; Peer also believes it leads, in the same Term if set
+	TwoLeaders          // Member leads with a quorum, but Peer also believes it leads; Term is set if they share it
 	NoQuorum            // only N members are connected, fewer than Quorum
 
 	// Writes.
@@ -123,7 +123,7 @@ type Situation struct {
 	HeartbeatFault HeartbeatFault      // cause of a SilentLeader
 	Joint          bool                // whether the configuration is joint; Quorum then refers to the incoming voters
 	NoFsync        bool                // whether the fsync rule is disabled
-	Uncertain      bool                // whether the usual explanation may be false, as when a rule is disabled
+	Uncertain      bool                // whether the standard explanation of Kind may be wrong, e.g. if a rule is disabled
 	Violation      invariant.Violation // set for InvariantViolated and LostWrite
 	Disconnected   bool                // for WriteTimedOut, whether the connection was reset before the timeout
 	NewMember      bool                // for VoterAdded, whether Member is new rather than a promoted learner

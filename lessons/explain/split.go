@@ -9,7 +9,8 @@ import (
 	"etcdscope/raft"
 )
 
-// split reports whether no member can win term any more, including members that have not started to campaign.
+// split reports whether the vote in the given term is split: no member can win it, not even one that has yet to
+// campaign.
 func (g *Connectivity) split(term raft.Term) bool {
 	undecided := 0
 	for _, m := range g.View.Members {

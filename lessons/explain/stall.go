@@ -19,7 +19,7 @@ type Stall struct {
 // StallReason classifies a Stall. Its value is part of a message catalog key. It is "" if no reason is evident.
 type StallReason string
 
-// The reasons for a stall. Via is the member that received the request.
+// The reasons for a stall. "Member" in a name is the member that received the request, Stall.Endpoint.
 const (
 	ViaPaused                StallReason = "paused"
 	ViaStarting              StallReason = "starts"

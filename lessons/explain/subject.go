@@ -17,7 +17,7 @@ func MemberSituation(v *state.View, id raft.ID) Situation {
 	switch {
 	case !m.Up:
 		out.Kind = downKind(m)
-		// Its disk may have lost everything.
+		// A member that failed with an error or has no files may have lost its persisted state.
 		out.Uncertain = out.Kind == Crashed && (m.DownWithError() || len(m.Disk.Files) == 0)
 	case m.Paused:
 		out.Kind = Paused
@@ -76,7 +76,7 @@ func MessageSituation(v *state.View, m *transport.Message) Situation {
 	return out
 }
 
-// carries turns m into a Replicating situation if e contains a client write.
+// carries turns the situation m into a Replicating situation if the entry e contains a client write.
 func (m *Situation) carries(v *state.View, e *raft.Entry) {
 	value := new(Reader).WriteOf(v, e)
 	if value.IsZero() {

@@ -92,7 +92,7 @@ func (g *Connectivity) coming(from *state.MemberView, m *Situation) bool {
 		return x.Type == kind && x.From == from.ID && x.To == m.Member && x.Term == m.Term && !x.Reject
 	}
 	gave := from.Up && from.Raft.Term == m.Term && from.Raft.Vote == m.Member
-	// A member that already has a leader is syncing entries, not its vote.
+	// If the voter already knows a leader, its pending fsync is for log entries and not for the vote.
 	stores := gave && from.Raft.Lead == raft.None && !from.Disk.Synced()
 	return stores || slices.ContainsFunc(g.Member(m.Member).Inbox, yes) ||
 		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return yes(f.Message) })
@@ -139,7 +139,8 @@ func (g *Connectivity) entry(id raft.ID, i raft.Index) (raft.Entry, bool) {
 	return m.Raft.Entry(i)
 }
 
-// leaderWith returns the leader whose log has the write of m, preferring the current leader to a stale one, or nil.
+// leaderWith returns the leader whose log contains the write of the situation m, or nil. It prefers the current leader
+// to a stale one.
 func (g *Connectivity) leaderWith(m *Situation) *state.MemberView {
 	for _, l := range [...]*state.MemberView{g.Leader, g.StaleLeader} {
 		if l == nil {

@@ -10,10 +10,10 @@ import (
 // Explanation is the answer to "why?" for one Situation.
 type Explanation struct {
 	Situation   Situation     // the situation being explained
-	Reason      Reason        // overrides the situation's usual reason unless DefaultReason
+	Reason      Reason        // more specific reason, or DefaultReason for the standard one
 	Evidence    []Evidence    // supporting observations, one per line
 	Cause       uint64        // ID of the event to explain next, or 0 at the root cause
-	CauseChange *fault.Change // the responsible change within that event, or nil for the whole event
+	CauseChange *fault.Change // the change in the event Cause that is responsible, or nil for the whole event
 }
 
 // Reason identifies an explanation that depends on the state of the cluster.
@@ -41,7 +41,7 @@ const (
 	FirstTimedOut            // the timer of Member expired first, and a quorum voted for it
 	QuorumRuleOff            // the majority rule is disabled, so Quorum of Voters suffice
 	FsyncRuleOff             // the fsync rule is disabled
-	OtherRuleOff             // another rule that the usual reason depends on is disabled
+	OtherRuleOff             // another rule that the standard explanation assumes is disabled
 	UnsyncedDataLost         // a power loss destroyed unsynced data that Member had acknowledged
 	LostValue                // Member did not find Value on its disk
 	LostEntries              // Member did not find N entries on its disk
@@ -86,7 +86,7 @@ const (
 	LogBehind                       // Member cannot win: its log is too old
 	LogUpToDate                     // the log of Member is up to date
 	VotedFor                        // Member voted for Members
-	VotesAlreadyCast                // Member cannot win: the votes of its term are taken
+	VotesAlreadyCast                // Member cannot win: the voters have already voted in its term
 	VotersHaveLeader                // Member cannot win: the voters hear from a leader
 	TimerStopped                    // Member cannot win: its clock is stopped
 	DiskStalled                     // Member cannot win: its disk is stalled
@@ -103,8 +103,8 @@ const (
 	MembersDown                     // Members are down
 	MembersPaused                   // Members are paused
 	OlderTerm                       // the entry is from an earlier term
-	LeaderEntry                     // the leader Member has Value at that index
-	LeaderInternalEntry             // the leader Member has an internal entry at that index
+	LeaderEntry                     // the leader Member has Value at the index being explained
+	LeaderInternalEntry             // the leader Member has an internal entry at the index being explained
 	ClientAcknowledged              // Client received a successful response
 	ClientNotAcknowledged           // Client never received a successful response
 	GrantedBy                       // Members granted their votes

@@ -15,8 +15,8 @@ func (q *explainer) lock() {
 	}
 }
 
-// renewals is the number of keep-alives that a client sends per TTL. A leader's clock that is fast by this factor
-// expires the lease between two of them.
+// renewals is the number of keep-alives that a client sends per TTL. If the leader's clock runs this many times too
+// fast, the lease expires between two keep-alives.
 const renewals = 3
 
 // lease explains a lease expiry: either the lease was not renewed or the leader's clock is fast.

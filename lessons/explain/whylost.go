@@ -44,7 +44,8 @@ func (g *Connectivity) disabledAssumption(k Kind) string {
 	return ""
 }
 
-// without returns the reason that replaces the usual one if a rule that it depends on is disabled.
+// without returns the Reason to report instead of the standard explanation when a rule that the explanation assumes is
+// disabled.
 func (q *explainer) without(k Kind) Reason {
 	rule := q.g.disabledAssumption(k)
 	if rule == "" {
@@ -65,7 +66,7 @@ type loss struct {
 	who   raft.ID
 	cut   uint64     // ID of the power loss event
 	from  raft.Index // last index after the restart
-	to    raft.Index // last index before it, or 0 if no loss is known
+	to    raft.Index // last index before the restart, or 0 if no loss is known
 	value Value      // latest client write among the lost entries
 }
 
@@ -102,7 +103,8 @@ func (q *explainer) lostEntries(who raft.ID) loss {
 	return loss{}
 }
 
-// truncates reports whether the member truncated its log in e, after which its length is no evidence of loss.
+// truncates reports whether the member truncated its log in the event e. After a truncation, a shorter log does not
+// prove that entries were lost.
 func truncates(e *event.Event, who raft.ID) bool {
 	return e.Member == who && slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool {
 		return f.Kind == raft.TraceTruncated
@@ -136,8 +138,8 @@ func (q *explainer) restarted() {
 	q.group(Fails, LostPower, &one)
 }
 
-// emptied adds the power loss, if any, that destroyed entries of a member before the violation, and reports whether
-// there was one.
+// emptied adds evidence for a power loss that destroyed a member's log entries before the violation. It reports whether
+// there was such a power loss.
 func (q *explainer) emptied(who raft.ID) bool {
 	l := q.lostEntries(who)
 	if l.to == 0 || l.cut > q.a.Situation.Event {

@@ -53,7 +53,8 @@ func (q *explainer) rulesOff() {
 	}
 }
 
-// causeCommand adds the command that introduced x and reports whether it did. Disabled rules are left to rulesOff.
+// causeCommand adds the command that introduced the diagnosed cause x to the evidence, and reports whether it added
+// one. Disabled rules are reported by rulesOff instead.
 func (q *explainer) causeCommand(x *Diagnosis) bool {
 	e := q.event(x.Event)
 	if e == nil || e.Command() == nil || x.Cause == RuleDisabled {
@@ -63,7 +64,8 @@ func (q *explainer) causeCommand(x *Diagnosis) bool {
 	return true
 }
 
-// fewVotes adds the votes that elected a leader and the number that it should have needed.
+// fewVotes adds evidence that a leader was elected with too few votes: the votes it received and the number that a
+// majority requires.
 func (q *explainer) fewVotes(b *invariant.Violation) {
 	var yes Members
 	if m := q.g.Member(b.Member); m != nil && m.Raft.Term == b.Term {

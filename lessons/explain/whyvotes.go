@@ -35,7 +35,7 @@ func (q *explainer) noLeader() {
 	}
 }
 
-// absent lists the members selected by of that are down or paused.
+// absent lists the members that are down or paused, among those that the given filter selects.
 func (q *explainer) absent(of func(id raft.ID) bool) {
 	down := q.pick(func(m *state.MemberView) bool { return !m.Up && of(m.ID) })
 	frozen := q.pick(func(m *state.MemberView) bool { return m.Up && m.Paused && of(m.ID) })
@@ -150,7 +150,7 @@ func (q *explainer) electionTimeout() {
 	q.lost(q.lastHeard(q.a.Situation.Event))
 }
 
-// waits adds when a member will campaign and whether it can win.
+// waits adds evidence that states when a member will campaign and whether it can win.
 func (q *explainer) waits() {
 	m := q.g.Member(q.a.Situation.Member)
 	if m == nil {

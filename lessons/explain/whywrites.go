@@ -62,7 +62,7 @@ func (q *explainer) proposalLost() {
 	q.clientStatus(op)
 }
 
-// voters returns the number of voters in who.
+// voters returns how many of the given members are voters.
 func (q *explainer) voters(who *Members) (n int) {
 	for _, id := range who.All() {
 		if q.g.IsVoter(id) {
@@ -72,7 +72,7 @@ func (q *explainer) voters(who *Members) (n int) {
 	return n
 }
 
-// known returns the number of voters that the leader knows to store the write of m.
+// known returns the number of voters that the leader knows to store the write of the situation m.
 func (q *explainer) known(m *Situation) (n int) {
 	l := q.g.leaderWith(m)
 	if l == nil {
@@ -94,7 +94,7 @@ func (q *explainer) value(op *api.Op) Value {
 	return q.a.Situation.Value
 }
 
-// missing explains why the members outside have do not store the write.
+// missing explains why the members that are not listed in have do not store the write.
 func (q *explainer) missing(have *Members) {
 	from := q.a.Situation.Member
 	if l := q.g.leaderWith(&q.a.Situation); l != nil {
@@ -113,7 +113,8 @@ func (q *explainer) missing(have *Members) {
 	}
 }
 
-// stores reports whether o has persisted the entry of m or a snapshot that covers it.
+// stores reports whether the member o has persisted the log entry of the situation m, or a snapshot that covers that
+// entry.
 func (q *explainer) stores(o *state.MemberView, m *Situation) bool {
 	e, ok := o.Raft.Entry(m.Index)
 	if !ok {
@@ -122,12 +123,13 @@ func (q *explainer) stores(o *state.MemberView, m *Situation) bool {
 	return e.Term == m.Term && m.Index <= o.Raft.DurableIndex
 }
 
-// committed reports whether the entry of m is committed.
+// committed reports whether the log entry of the situation m is committed.
 func (q *explainer) committed(m *Situation) bool {
 	return m.Index > 0 && q.g.View.Committed(&raft.Entry{Term: m.Term, Index: m.Index})
 }
 
-// leaderEntry returns the entry of m and the leader whose log has it, or a nil leader if there is none.
+// leaderEntry returns the log entry of the situation m and the leader whose log contains it. The leader is nil if no
+// leader has the entry.
 func (g *Connectivity) leaderEntry(m *Situation) (raft.Entry, *state.MemberView) {
 	l := g.leaderWith(m)
 	if l == nil {

@@ -21,8 +21,8 @@ func FaultEffect(l Lang, code string) string { return faultEffects[code][l] }
 
 var exemptFaults, exemptionReasons = Texts("exemption.*.fault"), Texts("exemption.*.why")
 
-// Exemption describes a fault outside the fault model, given its code in package fuzz, and why its violations are
-// exempt.
+// Exemption describes a fault that Raft is not designed to tolerate, and why violations caused by it are not failures.
+// The fault is identified by its code in package fuzz.
 func Exemption(l Lang, code string) (fault, why string) {
 	return exemptFaults[code][l], exemptionReasons[code][l]
 }
@@ -66,7 +66,8 @@ func RuleViolation(l Lang, rule string, v *invariant.Violation) string {
 	return Text("missed.without")[l] + text
 }
 
-// RuleCoveredBy states that a rule matters only if the rule named by is also off.
+// RuleCoveredBy returns a sentence saying that disabling a rule has no effect unless a second rule, named by the
+// argument by, is also disabled.
 func RuleCoveredBy(l Lang, by string) string {
 	return locale.Format(Text("missed.covered")[l], "rule", by)
 }

@@ -14,8 +14,8 @@ type Condition struct {
 	Holds bool
 }
 
-// conditionText has the texts for a condition that holds and one that does not. fails may be empty if holds serves for
-// both.
+// conditionText has the two texts of a condition: one for when it holds and one for when it fails. If the second is
+// empty, the first is used in both cases.
 type conditionText struct{ holds, fails String }
 
 // loadConditions returns the texts of all conditions of an enumeration.

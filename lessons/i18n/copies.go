@@ -15,10 +15,12 @@ var (
 
 var copyNews = Each("copies-news.*", copies.NumCodes)
 
-// guests book the seat in turn.
+// guests holds the values that successive writes store in the naive replication demo: the names of people who book a
+// seat. The first is the initial value.
 var guests = [...]string{"free", "ana", "ben", "eva", "tom", "zoe"}
 
-// Guest returns the value that the given write of the model sets. Write 0 is the initial value.
+// ReplicationValue returns the value that the given write of the naive replication model stores. Write 0 is the initial
+// value.
 func Guest(write int) string {
 	if write == 0 {
 		return guests[0]

@@ -12,8 +12,8 @@ import (
 // texts.
 var deviationOrder, deviations = Keys("deviation.*"), Texts("deviation.*")
 
-// Deviation describes how a run can behave differently from etcd, naming at most limit rules. It returns "" if it
-// cannot.
+// Deviation describes how a run can behave differently from etcd, naming at most limit rules. It returns "" if the run
+// has no deviations.
 func Deviation(l Lang, u explain.Deviation, limit int) string {
 	var does []string
 	for _, rule := range deviationOrder {

@@ -21,7 +21,7 @@ func Error(l Lang, err error) string {
 		error
 		In(l Lang) string
 	}
-	if errors.As(err, &own) { // it localizes itself
+	if errors.As(err, &own) { // the error provides its own translation
 		text = strings.Replace(text, own.Error(), own.In(l), 1)
 	}
 	for _, r := range findCommandErrors(err) {
@@ -149,7 +149,7 @@ func numberRange(l Lang, r *errdefs.CommandError) string {
 // flagValues describes the values of each of etcd's flags.
 var flagValues = Texts("flag.*")
 
-// hintClause returns a clause that suggests write, or "" if that is empty.
+// hintClause returns a clause that suggests typing the text write instead. It returns "" if write is empty.
 func hintClause(l Lang, write string) string {
 	if write == "" {
 		return ""

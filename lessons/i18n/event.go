@@ -142,7 +142,7 @@ func eventVariant(e *event.Event) string {
 	return ""
 }
 
-// when returns word if is is true, and "" otherwise.
+// when returns word if the condition is true, and "" otherwise.
 func when(is bool, word string) string {
 	if is {
 		return word

@@ -13,12 +13,12 @@ type EvidenceLine struct {
 	Mark explain.Mark
 	Name string // the member that the line is about, or ""
 	Text string
-	Span explain.Span // the interval of a request, if it matters
+	Span explain.Span // interval of the request that the line is about, or zero
 }
 
 var reasons = Each("reason.*", explain.NumReasons)
 
-// groupReasons replaces reasons when one command affected several members.
+// groupReasons holds the plural texts of the reasons, used when one command affected several members.
 var groupReasons = Each("reason.*.several", explain.NumReasons)
 
 var evidenceTexts = Each("evidence.*", explain.NumStatements)
@@ -31,7 +31,7 @@ func Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
 // Explain returns the narration of the explained situation with the reason that applies, and the lines of evidence.
 func (n Names) Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
 	w := n.Situation(l, &a.Situation)
-	if a.Situation.Kind == explain.InvariantViolated { // the likely cause belongs in Because only
+	if a.Situation.Kind == explain.InvariantViolated { // the likely cause is shown only in Narration.Reason
 		w.Text = n.violation(l, &a.Situation.Violation)
 	}
 	if a.Reason != explain.DefaultReason {
@@ -69,7 +69,7 @@ func (n Names) evidence(l Lang, p *explain.Evidence) EvidenceLine {
 
 var causes = Each("cause.*", explain.NumCauses)
 
-// likelyCause describes the most likely cause of a violation. It returns "" if none was looked for.
+// likelyCause describes the most likely cause of a violation. It returns "" for the zero Diagnosis.
 func likelyCause(l Lang, s *explain.Diagnosis) string {
 	return causes[s.Cause].In(l, "who", Member(s.Member), "rule", s.Rule,
 		"from", strconv.FormatInt(s.From, 10), "to", strconv.FormatInt(s.To, 10))

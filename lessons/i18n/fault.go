@@ -14,8 +14,8 @@ func Fault(l Lang, a *fault.Active) string {
 	return Text("fault."+a.Type.Name).In(l, "who", who, "peer", Member(a.Peer), "arg", a.ArgText())
 }
 
-// injectedFault describes the generic fault that e injected on one member or link. For any other event, including one
-// with several targets, it returns "" and the command line has to speak for itself.
+// injectedFault describes the generic fault that e injected on one member or link. It returns "" for any other event,
+// including one with several targets; such events are described by their command line alone.
 func injectedFault(l Lang, e *event.Event) string {
 	if len(e.Changes) == 0 || e.Changes[0].Kind != fault.Injected {
 		return ""

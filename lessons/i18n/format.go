@@ -29,7 +29,8 @@ func FormatAll(s String, args ...any) String {
 	})
 }
 
-// Literal returns a String for an untranslated identifier, such as a keyword, that follows a word of a message.
+// Literal returns a String that shows an identifier, such as a keyword, untranslated in every language. It is meant to
+// be inserted after a word of a message.
 func Literal(name string) String {
 	return locale.Build(func(l Lang) string { return l.Pad() + name })
 }

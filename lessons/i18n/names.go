@@ -49,7 +49,7 @@ func (n Names) Client(l Lang, id int) string {
 	case id < 1 || id > len(n):
 		return Client(l, id)
 	case l == Chinese:
-		return strings.ToLower(n[id-1]) // matches the keys and values around it
+		return strings.ToLower(n[id-1]) // lower case, like the keys and values in the same sentence
 	}
 	return n[id-1]
 }

@@ -5,7 +5,7 @@ import (
 	"unicode"
 )
 
-// How many words a second are read, and Chinese signs; no sentence is read in less than the least.
+// Assumed reading speeds, in English words and Chinese characters per second, and the minimum time to read any text.
 const (
 	wordsPerSecond = 3.0
 	hanPerSecond   = 6.0

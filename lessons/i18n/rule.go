@@ -3,8 +3,8 @@ package i18n
 // rules is indexed by rule ID.
 var rules = Texts("rule.*")
 
-// ruleAliases maps the name of a rule to another name of the same rule, under which the catalog has its text. Switches
-// and trace events do not always use the same names.
+// ruleAliases maps alternative names of rules to the names under which the catalog has their text. A rule's name in the
+// configuration may differ from its ID in trace events.
 var ruleAliases = map[string]string{
 	"answer-after-apply":            "ack-after-apply",
 	"campaign-needs-applied-config": "config-unapplied",

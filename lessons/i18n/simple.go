@@ -59,7 +59,7 @@ func (n Names) ExplainSimply(l Lang, a *explain.Explanation) (Narration, []Evide
 		evidence = []EvidenceLine{{Text: Text("play.promised").In(l, "promise", Invariant(l, m.Violation.Name))}}
 	}
 	if a.Reason == explain.DefaultReason && m.Kind == explain.AwaitingLeader {
-		evidence = nil // it lists who can win an election, which is beside the point
+		evidence = nil // the list of members that can win an election is too detailed here
 	}
 	if a.Reason == explain.DefaultReason || a.Reason == explain.LockHeld {
 		w.Reason = cmp.Or(locale.Format(simpleTemplate(l, m).Reason, n.arguments(l, m)...), w.Reason)

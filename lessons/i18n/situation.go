@@ -33,7 +33,7 @@ func template(l Lang, key string) Narration {
 	}
 }
 
-// override applies the variant that the catalog has under key, if there is one.
+// override replaces the parts of a narration for which the catalog has a variant under key.
 func (t *Narration) override(l Lang, key string) {
 	if v := template(l, key); v.Text != "" {
 		t.Headline, t.Reason = cmp.Or(v.Headline, t.Headline), cmp.Or(v.Reason, t.Reason)
@@ -92,8 +92,8 @@ func (n Names) Situation(l Lang, s *explain.Situation) Narration {
 	return t
 }
 
-// LeaderlessWrite returns a sentence about a write that has no working leader to go to. It is meant to be appended to
-// the text of another situation.
+// LeaderlessWrite returns a sentence about a write that cannot proceed because no leader can commit. The sentence is
+// meant to be appended to the text of another situation.
 func (n Names) LeaderlessWrite(l Lang, s *explain.Situation) string {
 	text := Text("situation.write-waits")
 	if s.Kind == explain.ProposalLost {

@@ -11,7 +11,7 @@ import (
 // spokenEvidence holds the evidence as complete sentences, for screen readers.
 var spokenEvidence = loadConditions("evidence.*.aloud", explain.NumStatements)
 
-// isolated replaces the text of explain.Reached for a group of one member.
+// isolated is the text used instead of that of explain.Reachable when a member reaches no other member.
 var isolated = conditionText{
 	Text("evidence.alone"),
 	Text("evidence.alone.not"),

@@ -10,7 +10,7 @@ import (
 	"etcdscope/raft"
 )
 
-// divergences describes what happened on one side only.
+// divergences holds the texts for events that occurred in only one of two compared runs.
 var divergences = Each("divergence.*", explain.Kind(explain.NumKinds))
 
 // sides and capitalizedSides name the left (false) and the right (true) run.
@@ -25,8 +25,8 @@ func formatForSide(l Lang, text string, right bool, more ...string) string {
 		"Other", capitalizedSides[!right][l], "other", sides[!right][l])...)
 }
 
-// Divergence describes when and how two runs diverged, or that they have not. It returns "" if they have not diverged
-// but one has lost a write.
+// Divergence describes when and how two runs diverged, or states that they have not. It returns "" if the runs have not
+// diverged but one of them has lost a write.
 func Divergence(l Lang, c *explain.Comparison) string {
 	p := &c.Divergence
 	switch {
@@ -50,12 +50,12 @@ func divergence(l Lang, p *explain.Divergence) string {
 	return formatForSide(l, divergences[p.Kind][l], p.InSecond, "who", Member(p.Member), "value", Value(l, p.Value))
 }
 
-// LostOnSide states that one side lost a write that the other still has.
+// LostInRun returns a sentence saying that one of two compared runs lost a write that the other still has.
 func LostOnSide(l Lang, m *explain.Situation, right bool) string {
 	return formatForSide(l, Text("divergence.lost")[l], right, "value", Value(l, m.Value))
 }
 
-// RejectedOnSide returns the text that precedes the error with which one side rejected a command.
+// RejectedInRun returns the prefix for the error message when one of two compared runs rejected a command.
 func RejectedOnSide(l Lang, command string, right bool) string {
 	return formatForSide(l, Text("divergence.refused")[l], right, "command", command)
 }

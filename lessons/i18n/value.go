@@ -8,7 +8,7 @@ import (
 	"etcdscope/lessons/explain"
 )
 
-// How much of a client's own words a sentence repeats.
+// The maximum lengths, in runes, of keys and values that are quoted in a sentence.
 const (
 	keyRunes   = 12
 	valueRunes = 8
@@ -76,7 +76,8 @@ func changeText(l Lang, v explain.Value) string {
 	return Value(l, v)
 }
 
-// neutralizer replaces the characters that would end a line or mark the name of a key to press.
+// neutralizer replaces the characters that have a special meaning in messages: line breaks and the markers around
+// keyboard keys.
 var neutralizer = strings.NewReplacer("\n", `\x0a`, "`", "'")
 
 // truncate returns at most limit runes of untrusted text, neutralized for use in a sentence.

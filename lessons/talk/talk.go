@@ -15,8 +15,8 @@ type Talk struct {
 	Title i18n.String // the comment on the first line, or else File
 	Text  string      // complete source text
 
-	// Body is the number of the first line after the cluster configuration. Callers that execute Text themselves start
-	// there.
+	// BodyLine is the number of the first line after the cluster configuration. Callers that execute Text themselves start
+	// at that line.
 	Body int
 
 	Scenes []Scene
@@ -24,19 +24,19 @@ type Talk struct {
 	head []*command.Call
 }
 
-// Scene is one slide of a talk. It starts at a mark, where a presenter stops and a recording pauses. The lines before
-// the first mark form an unnamed scene, as do the lines after a question in the middle of a scene.
+// Scene is one slide of a talk. It starts at a "mark" command, where a presenter stops and a recording pauses. The
+// lines before the first mark form an unnamed scene, as do the lines after a question in the middle of a scene.
 type Scene struct {
 	Name     string // name of the mark
-	At       int    // number of its first line
+	At       int    // number of the scene's first line
 	Caption  i18n.String
 	Notes    []i18n.String // speaker notes
 	Question *Question
-	Show     string // the view at its start, as in the show command
+	Show     string // view displayed at the start of the scene, as in the show command
 	Lines    []Line // commands up to the next scene
 }
 
-// Question is a question for the audience, which the lines of its scene then answer.
+// Question is a question for the audience. The commands of its scene then demonstrate the answer.
 type Question struct {
 	At      int
 	Text    i18n.String
@@ -48,8 +48,8 @@ type Line struct {
 	At   int
 	Text string
 
-	// Cue is the parsed command if it affects only the presentation: show, wait, slow, fast or expect. Otherwise it is nil
-	// and the session executes Text.
+	// Directive is the parsed command if the line affects only the presentation: show, wait, slow, fast or expect.
+	// Otherwise Directive is nil and the session executes Text.
 	Cue *command.Call
 
 	count int

@@ -14,8 +14,8 @@ type v2Request struct {
 	Val    string `json:"val,omitempty"`
 }
 
-// v2Methods identifies v2 requests. In a v3 request the same field holds a message, which never has one of these
-// encodings.
+// v2Methods holds the method names by which a v2 request is recognized. In a v3 request the same protobuf field holds a
+// nested message, whose encoding never equals one of these names.
 var v2Methods = map[string]bool{"DELETE": true, "POST": true, "PUT": true, "QGET": true, "SYNC": true}
 
 func decodeV2(data []byte) (r v2Request, ok bool) {

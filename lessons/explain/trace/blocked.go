@@ -58,7 +58,8 @@ func (f *finder) begins(id raft.ID, why Delay, at clock.Time) {
 	f.holds = append(f.holds, blocked{id, why, at, forever})
 }
 
-// ends closes the member's latest open interval. If there is none, the interval began before the request.
+// ends records that a member is no longer blocked, by closing its latest open interval. If there is no open interval,
+// the member has been blocked since before the request.
 func (f *finder) ends(id raft.ID, why Delay, at clock.Time) {
 	for i := len(f.holds) - 1; i >= 0; i-- {
 		if h := &f.holds[i]; h.who == id && h.why == why && h.to == forever {
@@ -69,7 +70,8 @@ func (f *finder) ends(id raft.ID, why Delay, at clock.Time) {
 	f.holds = append(f.holds, blocked{id, why, f.w.Begin, at})
 }
 
-// held returns the first of reasons that blocked a member for more than half of the given interval.
+// held returns the first of the given reasons for which a member was blocked during more than half of the given
+// interval.
 func (f *finder) held(id raft.ID, from, to clock.Time, reasons ...Delay) (Delay, bool) {
 	var sums [NumDelays]clock.Time
 	for _, h := range f.holds {
@@ -85,8 +87,8 @@ func (f *finder) held(id raft.ID, from, to clock.Time, reasons ...Delay) (Delay,
 	return 0, false
 }
 
-// until reports whether a member was blocked right up to end. If not, the delay is attributed to the network, because a
-// new leader sends a follower no more entries until the follower has responded.
+// until reports whether a member was still blocked at the time end. If the member recovered earlier, the delay is
+// attributed to the network, because a new leader sends a follower no more entries until the follower has responded.
 func (f *finder) until(id raft.ID, why Delay, end clock.Time) bool {
 	return slices.ContainsFunc(f.holds, func(h blocked) bool {
 		return h.who == id && h.why == why && h.from < end && h.to >= end-clock.Millisecond

@@ -8,15 +8,15 @@ import (
 	"etcdscope/raft"
 )
 
-// Bottleneck is the delay on a critical path that exceeded its usual duration the most.
+// Bottleneck is the delay on a write's critical path that exceeded its normal duration by the largest amount.
 type Bottleneck struct {
 	Reason       Delay
 	Member, Peer raft.ID
-	Duration     clock.Time // total over all legs with this cause
-	Stage        Stage      // the most representative stage, which runs on StageMember
+	Duration     clock.Time // total duration of all legs that have this Reason
+	Stage        Stage      // stage that best represents the delay; it runs on StageMember
 	StageMember  raft.ID
-	Normal       bool // whether it took no longer than usual
-	Unfinished   bool // whether it is unfinished
+	Normal       bool // whether the delay was no longer than in a fault-free cluster
+	Unfinished   bool // whether the delay had not ended when the client stopped waiting
 }
 
 // findBottleneck sums the legs of the critical path by cause and sets the write's Bottleneck.

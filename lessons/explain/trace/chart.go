@@ -56,7 +56,7 @@ type ChartBuilder struct {
 	faults  []Fault
 	scanned uint64         // ID up to which events were scanned for faults
 	last    *event.Event   // last event scanned
-	marks   []*event.Event // every markInterval-th event before it
+	marks   []*event.Event // every markInterval-th scanned event, from which a scan can resume
 }
 
 // Chart returns the requests in r.View and the faults from shortly before the first request up to the event pos.
@@ -95,8 +95,8 @@ func InChart(o *api.Op) bool {
 // markInterval is the number of events between the points from which scanning can resume.
 const markInterval = 4096
 
-// Scan looks for faults in at most n new events up to pos, so that a later call of Chart has less to do. If the history
-// has changed, it resumes from the last mark that is still part of it.
+// Scan searches at most n new events, up to the event pos, for faults, so that a later call of Chart has less to do. If
+// the history has changed, Scan resumes from the last saved scan position that is still in the history.
 func (c *ChartBuilder) Scan(r *Run, pos, n uint64) {
 	for c.last != nil && r.Event(c.last.ID) != c.last {
 		c.last, c.scanned = nil, 0
@@ -173,7 +173,8 @@ func concurrentWrite(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	return Unclassified, nil
 }
 
-// sharesKey reports whether o writes a key that other puts, or at which a delete range of other starts.
+// sharesKey reports whether the operation o writes a key that the operation other also puts, or that is the first key
+// of a range that other deletes.
 func sharesKey(o, other *api.Op) bool {
 	for w := range other.Mutations() {
 		if w.Put != nil && o.MutationOf(w.Put.Key) != (mvcc.Op{}) ||

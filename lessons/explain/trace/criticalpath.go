@@ -35,7 +35,7 @@ type Leg struct {
 	Reason       Delay
 	Member, Peer raft.ID // members that Reason refers to
 	From, To     clock.Time
-	Unfinished   bool // whether it was unfinished when the client stopped waiting
+	Unfinished   bool // whether the leg was unfinished when the client stopped waiting
 }
 
 // Duration returns the duration of the leg.
@@ -46,14 +46,14 @@ func (f *finder) path() {
 	at := f.w.Begin
 	for _, l := range f.plan() {
 		s := f.span(l.StageMember, l.Stage)
-		if l.To > 0 { // it lasts until the next leader's election
+		if l.To > 0 { // this leg lasts until the next leader is elected
 			s = &Span{To: l.To, Event: math.MaxUint64}
 		}
 		if s.Done() && s.To < at {
-			continue // it finished earlier, so it is not on the critical path
+			continue // the stage finished earlier, so it is not on the critical path
 		}
 		if !s.Done() && f.w.State == api.OpDone {
-			continue // the response did not need it, as when a rule is disabled
+			continue // the response did not wait for this stage, e.g. because a rule is disabled
 		}
 		l.From, l.To, l.Unfinished = at, s.To, !s.Done() || s.To > f.w.End
 		if l.Unfinished {
@@ -150,14 +150,15 @@ func (f *finder) walk(l Leg, s *Span) {
 		l.Reason, l.Member, l.Peer = why, to, raft.None
 	} else if s.lost && s.sent == 0 {
 		l.Reason = LossyLink
-		if l.Stage == Append && !f.w.Committed { // the most advanced of the missing members
+		if l.Stage == Append && !f.w.Committed { // attribute the wait to the member closest to completing the quorum
 			l.Reason, l.Member, l.Peer = NoQuorum, from, raft.None
 		}
 	}
 	f.w.Path = append(f.w.Path, l)
 }
 
-// nearest returns the member whose replica would complete the quorum if the members keep their current order.
+// nearest returns the member that would complete the quorum for the write, assuming that the members acknowledge it in
+// the order of their progress so far.
 func (f *finder) nearest() raft.ID {
 	conf := f.r.View.Conf()
 	if conf == nil {

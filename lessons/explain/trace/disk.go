@@ -8,7 +8,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// disk records the WAL, apply, backend and watch stages that e starts or completes.
+// disk records the stages of the write that the event e starts or completes: WAL write and sync, apply, backend commit
+// and watch notification.
 func (f *finder) disk(e *event.Event) {
 	id, index := e.Member, f.w.Index
 	if index == 0 || !f.has(id) {

@@ -18,7 +18,7 @@ type finder struct {
 	key []byte
 
 	forwardedAt clock.Time            // when the contacted member forwarded the write
-	target      raft.ID               // member to which it was forwarded
+	target      raft.ID               // member to which the write was forwarded
 	by          raft.ID               // member whose replica completed the quorum
 	decided     raft.ID               // leader that committed the entry
 	gone        [config.MaxNodes]bool // members that have truncated the entry
@@ -31,7 +31,7 @@ type finder struct {
 
 func (f *finder) span(id raft.ID, s Stage) *Span { return f.w.Span(id, s) }
 
-// reach completes a stage, unless it is already complete.
+// reach marks a stage of the write as complete, unless it is already complete.
 func (f *finder) reach(id raft.ID, s Stage, from clock.Time, e *event.Event) *Span {
 	x := f.span(id, s)
 	if !x.Done() {
@@ -41,7 +41,7 @@ func (f *finder) reach(id raft.ID, s Stage, from clock.Time, e *event.Event) *Sp
 	return x
 }
 
-// by attributes the stage to rule r, if r is not nil.
+// by records that the rule r was applied in the stage. It does nothing if r is nil.
 func (s *Span) by(r *raft.Rule) *Span {
 	if r != nil {
 		s.Rule, s.Source = r.ID, r.Source
@@ -130,7 +130,7 @@ func (f *finder) message(e *event.Event) {
 	case e.Kind == event.Lost && m.Type == raft.MsgAppResp && m.Index >= f.w.Index && !m.Reject:
 		f.span(m.From, Ack).lost = true
 	case e.Kind == event.Handle && carries && f.appends(e):
-		f.gone[m.To-1] = false // a later leader may replicate it again
+		f.gone[m.To-1] = false // a later leader may replicate a truncated entry again
 		f.reach(m.To, Append, f.span(m.From, Append).To, e).sent = m.SentAt
 	}
 }

@@ -30,7 +30,7 @@ type Hop struct {
 	Step         Step
 	Member, Peer raft.ID
 	From, To     clock.Time
-	Event        uint64 // ID of the event that completed it, or 0 if it is unfinished
+	Event        uint64 // ID of the event that completed the step, or 0 if it is unfinished
 	Rule         string // ID of the rule that was applied
 	Index        raft.Index
 }
@@ -70,7 +70,7 @@ func ReadPathOf(r *Run, o *api.Op) *ReadPath {
 	return x
 }
 
-// waits appends the step that is still unfinished.
+// waits appends the step in which an unfinished read is currently waiting.
 func (x *ReadPath) waits() {
 	if len(x.Hops) == 0 {
 		return

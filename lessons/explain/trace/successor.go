@@ -31,7 +31,7 @@ func (f *finder) dropped(e *event.Event) {
 		f.w.Replaced = !f.w.Committed // the sender has committed another entry at that index
 	}
 	if f.successor == raft.None {
-		f.successor = e.Msg.From // it was elected before the write arrived
+		f.successor = e.Msg.From // the sender was elected before the write arrived
 	}
 }
 
@@ -44,7 +44,7 @@ func (f *finder) setSuccessor() {
 	w.Successor = f.successor
 	for _, m := range f.r.View.Members {
 		if w.Successor == raft.None && m.Up && m.ID != w.Leader && m.Raft.Role == raft.Leader && m.Raft.Term > w.Term {
-			w.Successor = m.ID // it was elected before the write arrived
+			w.Successor = m.ID // this leader was elected before the write arrived
 		}
 	}
 }

@@ -23,7 +23,7 @@ type Stage uint8
 // The stages.
 const (
 	Request       Stage = iota // the request reaches the contacted member
-	Admission                  // that member admits it; it may reject it or wait for a leader
+	Admission                  // the contacted member admits the request, rejects it or waits for a leader
 	Forward                    // a follower forwards it to the leader
 	Append                     // the entry is appended to the in-memory log
 	Write                      // the entry is written to the WAL but not yet synced
@@ -41,12 +41,12 @@ const (
 // Span is the execution of one Stage on one member.
 type Span struct {
 	From, To clock.Time
-	Event    uint64     // ID of the event that completed it, or 0 if it is unfinished
+	Event    uint64     // ID of the event that completed the stage, or 0 if it is unfinished
 	Rev      int64      // store revision, for Apply and Revision
 	Rule     string     // ID of the rule that was applied; see event.Event.Reason
 	Source   string     // citation for Rule
-	sent     clock.Time // send time of the message that completed it
-	lost     bool       // whether a message that would have completed it was lost
+	sent     clock.Time // send time of the message that completed the stage
+	lost     bool       // whether a message that would have completed the stage was lost
 }
 
 // Done reports whether the stage is complete.
@@ -62,21 +62,21 @@ type WritePath struct {
 	Client         int
 	Value          explain.Value // zero if the operation writes no key
 	Via            raft.ID       // member that the client contacted
-	Leader         raft.ID       // first leader that appended it
-	Index          raft.Index    // index of its entry, or 0 if it has none
+	Leader         raft.ID       // first leader that appended the write to its log
+	Index          raft.Index    // index of the write's log entry, or 0 if it has none
 	Term           raft.Term
-	Begin, End     clock.Time // interval during which the client waited, so far
+	Begin, End     clock.Time // when the client began and stopped waiting; End is now if it still waits
 	State          api.OpState
 	Err            string  // etcd error message, or ""
-	RejectedBy     raft.ID // member that rejected it on admission or apply, or 0
-	Committed      bool    // whether it is committed, regardless of the response
-	TruncatedBy    raft.ID // first member that truncated it, or 0
-	Successor      raft.ID // next leader if Leader could not commit it, or 0
-	Replaced       bool    // whether another entry is committed at its index
+	RejectedBy     raft.ID // member that rejected the write on admission or apply, or 0
+	Committed      bool    // whether the write is committed, regardless of the response
+	TruncatedBy    raft.ID // first member that truncated the write's entry, or 0
+	Successor      raft.ID // next leader if Leader could not commit the write, or 0
+	Replaced       bool    // whether a different entry is committed at Index
 	Spans          [config.MaxNodes][NumStages]Span
-	CommittedAt    clock.Time             // when a leader committed it, or 0
+	CommittedAt    clock.Time             // when a leader committed the write, or 0
 	MaskedSlowDisk raft.ID                // member whose slow disk did not delay the response, or 0
-	Unavailable    [config.MaxNodes]Delay // Down or Paused if a member was so for most of the wait
+	Unavailable    [config.MaxNodes]Delay // per member, Down or Paused if it was in that state for most of the wait
 	Path           []Leg                  // critical path, without gaps
 	Bottleneck     Bottleneck
 }

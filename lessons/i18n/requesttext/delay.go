@@ -15,7 +15,8 @@ import (
 	"etcdscope/raft"
 )
 
-// What a response waited for: afterwards, while it is still waiting, and after the client has given up.
+// Texts that describe a delay, in three variants: after the response, while the client is still waiting, and after the
+// client has given up.
 var (
 	delays          = i18n.Each("slow.*", trace.NumDelays)
 	ongoingDelays   = i18n.Each("slow.*.waits", trace.NumDelays)
@@ -119,8 +120,8 @@ func networkTime(w *trace.WritePath) (sum clock.Time) {
 	return sum
 }
 
-// Outcome describes the outcome of a write that its client does not know. It returns "" if the client knows it, or if
-// the write is still in progress.
+// Outcome describes what happened to a write whose client never learned the result. It returns "" if the client did
+// learn the result, or if the write is still in progress.
 func Outcome(l i18n.Lang, w *trace.WritePath) string {
 	message := i18n.Text("write-path.open")
 	switch {

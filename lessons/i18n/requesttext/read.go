@@ -10,7 +10,7 @@ import (
 
 var steps = i18n.Each("hop.*", trace.NumSteps)
 
-// pendingSteps replaces steps for a step that has not completed.
+// pendingSteps holds the texts for steps of a read that have not completed yet.
 var pendingSteps = i18n.Each("hop.*.waits", trace.NumSteps)
 
 // ReadLines describes the path of a read: a summary, then one line for each step with its duration and rule.

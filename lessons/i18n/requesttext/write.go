@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// The name of each stage, and what has happened when it is complete.
+// For each stage of a write, its name and a text that describes its completion.
 var (
 	stageNames   = i18n.Each("stage.*", trace.NumStages)
 	stageResults = i18n.Each("stage.*.did", trace.NumStages)
