@@ -61,7 +61,7 @@ func (r *reader) fence(n *ast.FencedCodeBlock, at int) {
 	}
 	last := at
 	if len(f.lines) > 0 {
-		last = f.lines[len(f.lines)-1].At
+		last = f.lines[len(f.lines)-1].LineNumber
 	}
 	runsOn := slices.ContainsFunc(f.lines, func(l Line) bool { return strings.HasPrefix(l.Text, "```") })
 	if runsOn || !isFenceEnd(r.lineText(last+1)) {
@@ -112,7 +112,7 @@ func meaningful(lines []Line) []Line {
 	var out []Line
 	for _, l := range lines {
 		if t := strings.TrimSpace(l.Text); t != "" && !strings.HasPrefix(t, "#") {
-			out = append(out, Line{t, l.At})
+			out = append(out, Line{t, l.LineNumber})
 		}
 	}
 	return out
@@ -123,7 +123,7 @@ func words(lines []Line) []Line {
 	var out []Line
 	for _, l := range meaningful(lines) {
 		for _, w := range strings.FieldsFunc(l.Text, func(c rune) bool { return c == ' ' || c == ',' || c == '\t' }) {
-			out = append(out, Line{w, l.At})
+			out = append(out, Line{w, l.LineNumber})
 		}
 	}
 	return out
@@ -133,11 +133,11 @@ func (r *reader) countCommands(lines []Line) {
 	before := r.commands
 	r.commands += len(lines)
 	if before <= MaxCommands && r.commands > MaxCommands {
-		r.problem(lines[0].At, i18n.Text("fix.many-commands"), "of", MaxCommands)
+		r.problem(lines[0].LineNumber, i18n.Text("fix.many-commands"), "of", MaxCommands)
 	}
 	for _, l := range lines {
 		if len(l.Text) > MaxValue {
-			r.problem(l.At, i18n.Text("fix.long-command"), "n", len(l.Text), "of", MaxValue)
+			r.problem(l.LineNumber, i18n.Text("fix.long-command"), "n", len(l.Text), "of", MaxValue)
 		}
 	}
 }
@@ -153,14 +153,14 @@ func (r *reader) readChoose(f fenceBlock) {
 	for _, l := range meaningful(f.lines) {
 		action, isItem := strings.CutPrefix(l.Text, "- ")
 		commands, words, _ := strings.Cut(action, "|")
-		o := Option{At: l.At}
+		o := Option{LineNumber: l.LineNumber}
 		r.shortOption(&o, "|"+words, nil)
-		c := Choice{At: l.At, Text: o.Reason}
+		c := Choice{LineNumber: l.LineNumber, Text: o.Reason}
 		for _, piece := range shellwords.SplitCommands(commands) {
-			c.Commands = append(c.Commands, Line{piece, l.At})
+			c.Commands = append(c.Commands, Line{piece, l.LineNumber})
 		}
 		if !isItem || len(c.Commands) == 0 || !r.whole(c.Text) {
-			r.problem(l.At, i18n.Text("fix.choice"))
+			r.problem(l.LineNumber, i18n.Text("fix.choice"))
 			continue
 		}
 		r.countCommands(c.Commands)
@@ -177,15 +177,17 @@ func (r *reader) readObserve(f fenceBlock) {
 	for _, l := range meaningful(f.lines) {
 		rest, breaks := strings.CutPrefix(l.Text, "breaks:")
 		if !breaks {
-			r.step.Observe = append(r.step.Observe, l)
+			r.step.Assertions = append(r.step.Assertions, l)
 			continue
 		}
 		name, rule, blames := strings.Cut(rest, " without ")
 		if r.step.Violates != nil || blames == (rule == "") {
-			r.problem(l.At, i18n.Text("fix.broken"))
+			r.problem(l.LineNumber, i18n.Text("fix.broken"))
 			continue
 		}
-		r.step.Violates = &ExpectedViolation{At: l.At, Invariant: strings.TrimSpace(name), Rule: strings.TrimSpace(rule)}
+		r.step.Violates = &ExpectedViolation{
+			LineNumber: l.LineNumber, Invariant: strings.TrimSpace(name), Rule: strings.TrimSpace(rule),
+		}
 	}
 }
 
@@ -197,27 +199,27 @@ func (r *reader) readSolution(f fenceBlock) {
 
 func (r *reader) readGoal(f fenceBlock) {
 	g := &r.step.Goal
-	if g.At != 0 {
+	if g.LineNumber != 0 {
 		r.problem(f.at, i18n.Text("fix.two-goals"))
 		return
 	}
-	g.At = f.at
+	g.LineNumber = f.at
 	for _, l := range meaningful(f.lines) {
 		name, rest, found := strings.Cut(l.Text, ":")
 		rest = strings.TrimSpace(rest)
 		switch {
 		case found && name == "keep":
-			g.Keep = append(g.Keep, Line{rest, l.At})
+			g.Keep = append(g.Keep, Line{rest, l.LineNumber})
 		case found && name == "never":
-			g.Never = append(g.Never, Line{rest, l.At})
+			g.Never = append(g.Never, Line{rest, l.LineNumber})
 		case found && name == "within":
-			g.Within = r.amount(l.At, rest, "ticks")
+			g.Within = r.amount(l.LineNumber, rest, "ticks")
 		case found && name == "budget":
-			g.Budget = r.amount(l.At, rest, "faults")
+			g.Budget = r.amount(l.LineNumber, rest, "faults")
 		case found && name == "par":
-			g.Par = r.amount(l.At, rest, "commands")
+			g.MinCommands = r.amount(l.LineNumber, rest, "commands")
 		case found && isName(name):
-			r.problem(l.At, unlisted(i18n.Text("part.line"), name, []string{"keep", "never", "within", "budget", "par"}))
+			r.problem(l.LineNumber, unlisted(i18n.Text("part.line"), name, []string{"keep", "never", "within", "budget", "par"}))
 		default:
 			g.Conditions = append(g.Conditions, l)
 		}
@@ -240,7 +242,7 @@ func (r *reader) amount(at int, s, unit string) int {
 }
 
 func (r *reader) readHint(f fenceBlock) {
-	h := Hint{At: f.at}
+	h := Hint{LineNumber: f.at}
 	how, rest, _ := strings.Cut(f.args, " ")
 	rest = strings.TrimSpace(rest)
 	switch {
@@ -272,7 +274,7 @@ func (r *reader) readMistake(f fenceBlock) {
 		r.problem(f.at, i18n.Text("fix.lone-mistake"))
 		return
 	}
-	r.step.Mistakes = append(r.step.Mistakes, Mistake{At: f.at, Commands: lines, Hint: hint})
+	r.step.Mistakes = append(r.step.Mistakes, Mistake{LineNumber: f.at, Commands: lines, Hint: hint})
 }
 
 func (r *reader) readNote(f fenceBlock) {
@@ -328,9 +330,9 @@ func (f fenceBlock) source() []byte {
 func (r *reader) readLink(f fenceBlock) {
 	for _, l := range meaningful(f.lines) {
 		title, url, _ := strings.Cut(l.Text, "|")
-		link := Link{At: l.At, Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)}
+		link := Link{LineNumber: l.LineNumber, Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)}
 		if link.URL != "" && !strings.HasPrefix(link.URL, "https://") {
-			r.problem(l.At, i18n.Text("fix.link"), "url", short(link.URL))
+			r.problem(l.LineNumber, i18n.Text("fix.link"), "url", short(link.URL))
 		}
 		r.step.Links = append(r.step.Links, link)
 	}

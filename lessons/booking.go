@@ -27,7 +27,7 @@ func IsSeat(o *api.Op) bool { return strings.TrimRight(string(o.Key()), "0123456
 var guests = []string{"Ana", "Ben", "Carl", "Dora", "Eva", "Finn", "Gus", "Hana", "Ivo"}
 
 // ClientNames returns the given client names, extended with default names for the remaining clients.
-func Guests(named i18n.Names) i18n.Names {
+func ClientNames(named i18n.Names) i18n.Names {
 	all := slices.Clone(named)
 	for _, name := range guests {
 		if len(all) < len(guests) && !slices.Contains(all, name) {

@@ -44,7 +44,7 @@ func compile(l *Lesson) (*program, Problems) {
 	}
 	for i := range l.Review {
 		if v := l.Review[i].Verify; v.Text != "" {
-			c.problem(v.At, i18n.Text("fix.review-verify"))
+			c.problem(v.LineNumber, i18n.Text("fix.review-verify"))
 		}
 	}
 	return p, c.problems.sorted()
@@ -61,7 +61,7 @@ func (c *compiler) step(s *Step) stepProgram {
 	}
 	p := stepProgram{
 		goal: c.predicates(s.Goal.Conditions), keep: c.predicates(s.Goal.Keep),
-		never: c.predicates(s.Goal.Never), observe: c.predicates(s.Observe),
+		never: c.predicates(s.Goal.Never), observe: c.predicates(s.Assertions),
 	}
 	c.lines(s.Prelude)
 	for i := range s.Choices {
@@ -98,7 +98,7 @@ func (c *compiler) script(s *Step, lines []Line) {
 		case !picks:
 			c.lines([]Line{l})
 		case len(option) != 1 || int(option[0])-'a' >= len(s.Choices) || option[0] < 'a':
-			c.problem(l.At, i18n.Text("fix.no-pick"), "option", option)
+			c.problem(l.LineNumber, i18n.Text("fix.no-pick"), "option", option)
 		}
 	}
 }
@@ -106,14 +106,14 @@ func (c *compiler) script(s *Step, lines []Line) {
 // violation checks that the invariant and rule named by b exist.
 func (c *compiler) violation(b *ExpectedViolation) {
 	if _, err := command.CompilePredicate("violated(" + b.Invariant + ")"); err != nil {
-		c.problem(b.At, i18n.Text("fix.because"), "why", err)
+		c.problem(b.LineNumber, i18n.Text("fix.because"), "why", err)
 	}
 	var names []string
 	for _, r := range config.Rules() {
 		names = append(names, r.Name)
 	}
 	if b.Rule != "" && !slices.Contains(names, b.Rule) {
-		c.problem(b.At, unlisted(i18n.Text("part.rule"), b.Rule, names))
+		c.problem(b.LineNumber, unlisted(i18n.Text("part.rule"), b.Rule, names))
 	}
 }
 
@@ -128,7 +128,7 @@ func (c *compiler) predicates(lines []Line) []*predicate.Predicate {
 func (c *compiler) predicate(l Line) *predicate.Predicate {
 	p, err := command.CompilePredicate(l.Text)
 	if err != nil {
-		c.problem(l.At, i18n.Text("fix.because"), "why", err)
+		c.problem(l.LineNumber, i18n.Text("fix.because"), "why", err)
 	}
 	return p
 }
@@ -139,13 +139,13 @@ func (c *compiler) lines(lines []Line) {
 		call, err := command.Parse(l.Text, max(c.scene.Nodes, c.joined), 1)
 		switch {
 		case err != nil:
-			c.problem(l.At, i18n.Text("fix.because"), "why", err)
+			c.problem(l.LineNumber, i18n.Text("fix.because"), "why", err)
 		case call == nil:
 		case slices.Contains(forbiddenActions(), call.Action):
-			c.problem(l.At, i18n.Text("fix.not-for-lessons"), "command", call.Spec.Name)
+			c.problem(l.LineNumber, i18n.Text("fix.not-for-lessons"), "command", call.Spec.Name)
 		default:
 			c.join(call.Command)
-			c.charge(call, l.At)
+			c.charge(call, l.LineNumber)
 		}
 	}
 }
@@ -219,7 +219,7 @@ func (c *compiler) names(lines []Line) {
 			for _, s := range command.Specs() {
 				known = append(known, s.Name)
 			}
-			c.problem(l.At, unlisted(i18n.Text("part.command"), l.Text, known))
+			c.problem(l.LineNumber, unlisted(i18n.Text("part.command"), l.Text, known))
 		}
 	}
 }

@@ -24,14 +24,14 @@ func (r *reader) complete() {
 	for i := range l.Steps {
 		end := len(r.starts) + 1
 		if i+1 < len(l.Steps) {
-			end = l.Steps[i+1].At
+			end = l.Steps[i+1].LineNumber
 		}
-		if !r.hasProblem(l.Steps[i].At, end) {
+		if !r.hasProblem(l.Steps[i].LineNumber, end) {
 			r.completeStep(&l.Steps[i])
 		}
 	}
 	for i := range l.Review {
-		if at := l.Review[i].At; !r.hasProblem(at, at+1) {
+		if at := l.Review[i].LineNumber; !r.hasProblem(at, at+1) {
 			r.completeQuestion(&l.Review[i])
 		}
 	}
@@ -64,31 +64,31 @@ func (r *reader) completeMeta() {
 }
 
 func (r *reader) completeStep(s *Step) {
-	r.need(!s.Text.Empty() || r.lesson.Kind == KindDemo, s.At, i18n.Text("fix.step-text"), "step", s.ID)
-	r.need(s.WatchOnly() == (s.Goal.At == 0), s.At, i18n.Text("fix.step-goal"), "step", s.ID)
-	r.need(s.Do.Empty() || len(s.Choices) == 0, s.At, i18n.Text("fix.two-actions"), "step", s.ID)
-	r.need(s.WatchOnly() || len(s.Solution) > 0, s.At, i18n.Text("fix.step-solved"), "step", s.ID)
-	r.need(len(s.Hidden) == 0 || s.Question != nil, s.At, i18n.Text("fix.step-hides"), "step", s.ID)
+	r.need(!s.Text.Empty() || r.lesson.Kind == KindDemo, s.LineNumber, i18n.Text("fix.step-text"), "step", s.ID)
+	r.need(s.WatchOnly() == (s.Goal.LineNumber == 0), s.LineNumber, i18n.Text("fix.step-goal"), "step", s.ID)
+	r.need(s.Do.Empty() || len(s.Choices) == 0, s.LineNumber, i18n.Text("fix.two-actions"), "step", s.ID)
+	r.need(s.WatchOnly() || len(s.Solution) > 0, s.LineNumber, i18n.Text("fix.step-solved"), "step", s.ID)
+	r.need(len(s.Hidden) == 0 || s.Question != nil, s.LineNumber, i18n.Text("fix.step-hides"), "step", s.ID)
 	if s.Question != nil {
 		r.completeQuestion(s.Question)
-		r.need(s.Question.Verify.Text != "", s.Question.At, i18n.Text("fix.no-proof"))
+		r.need(s.Question.Verify.Text != "", s.Question.LineNumber, i18n.Text("fix.no-proof"))
 	}
 }
 
 // completeQuestion checks that q has exactly one correct option and a reason for each wrong one.
 func (r *reader) completeQuestion(q *Question) {
 	if len(q.Options) == 0 {
-		r.need(!q.Answer.Empty(), q.At, i18n.Text("fix.no-options"))
+		r.need(!q.Answer.Empty(), q.LineNumber, i18n.Text("fix.no-options"))
 		return
 	}
 	right := 0
 	for _, o := range q.Options {
-		r.need(r.whole(o.Text), o.At, i18n.Text("fix.no-words"))
-		r.need(o.Correct || r.whole(o.Reason), o.At, i18n.Text("fix.no-reason"))
+		r.need(r.whole(o.Text), o.LineNumber, i18n.Text("fix.no-words"))
+		r.need(o.Correct || r.whole(o.Reason), o.LineNumber, i18n.Text("fix.no-reason"))
 		if o.Correct {
 			right++
 		}
 	}
-	r.need(right == 1, q.At, i18n.Text("fix.right"), "n", right)
-	r.need(len(q.Options) > 1, q.At, i18n.Text("fix.one-option"))
+	r.need(right == 1, q.LineNumber, i18n.Text("fix.right"), "n", right)
+	r.need(len(q.Options) > 1, q.LineNumber, i18n.Text("fix.one-option"))
 }

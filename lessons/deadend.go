@@ -5,7 +5,7 @@ package lessons
 // for lessons with ports, because requests from etcdctl cannot be undone.
 func (p *Player) IsDeadEnd() (bool, error) {
 	step, run, prog, ok := p.step()
-	if !ok || run.met || run.waits(step) || step.WatchOnly() || p.now() == run.start || p.lesson.Ports {
+	if !ok || run.met || run.waits(step) || step.WatchOnly() || p.now() == run.start || p.lesson.UsesEtcdctl {
 		return false, nil
 	}
 	clone, err := p.Session().Clone()

@@ -97,7 +97,7 @@ func (j *evaluator) holds(c *predicate.Predicate, at Line) bool {
 	}
 	ok, err := c.Eval(j.w)
 	if err != nil {
-		j.err = Problems{{j.p.lesson.File, at.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
+		j.err = Problems{{j.p.lesson.File, at.LineNumber, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 	}
 	return ok && err == nil
 }
@@ -116,19 +116,19 @@ func (j *evaluator) rules(step *Step, run *stepRun, prog *stepProgram) {
 	}
 	for i, c := range prog.never {
 		if j.holds(c, g.Never[i]) {
-			fail(g.Never[i].At, "goal.never", g.Never[i].Text)
+			fail(g.Never[i].LineNumber, "goal.never", g.Never[i].Text)
 		}
 	}
 	for i, c := range prog.keep {
 		if !j.holds(c, g.Keep[i]) && j.err == nil {
-			fail(g.Keep[i].At, "goal.keep", g.Keep[i].Text)
+			fail(g.Keep[i].LineNumber, "goal.keep", g.Keep[i].Text)
 		}
 	}
 	if g.Within > 0 && j.p.ticks() > int64(g.Within) {
-		fail(g.At, "goal.within", g.Within)
+		fail(g.LineNumber, "goal.within", g.Within)
 	}
 	if g.Budget >= 0 && j.p.Session().FaultCount() > g.Budget {
-		fail(g.At, "goal.budget", g.Budget)
+		fail(g.LineNumber, "goal.budget", g.Budget)
 	}
 }
 

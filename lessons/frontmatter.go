@@ -111,11 +111,11 @@ func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 		case "id":
 			l.ID = r.matching(f, lessonID, i18n.Text("form.id"))
 		case "title":
-			l.Title, l.TitleAt = r.title(f, above), f.at
+			l.Title, l.TitleLine = r.title(f, above), f.at
 		case "kind":
 			l.Kind = r.oneOf(f, kinds)
 		case "form":
-			l.Form = r.oneOf(f, forms)
+			l.ExerciseType = r.oneOf(f, forms)
 		case "minutes":
 			l.Minutes = int(r.number(f, 1, 120))
 		case "needs":
@@ -127,9 +127,9 @@ func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 				l.Clients = append(l.Clients, name.Text)
 			}
 		case "ports":
-			l.Ports = r.oneOf(f, []string{"loopback"}) != ""
+			l.UsesEtcdctl = r.oneOf(f, []string{"loopback"}) != ""
 		case "covers":
-			l.Covers = r.matchingList(f, above, inventory, i18n.Text("form.rows"))
+			l.Topics = r.matchingList(f, above, inventory, i18n.Text("form.rows"))
 		case "scene":
 			l.Scene = r.sceneField(f, above)
 		case "view":
@@ -162,14 +162,14 @@ func (r *reader) sceneField(f field, above int) Scene {
 	m, ok := f.value.(*ast.MappingNode)
 	if !ok {
 		r.problem(f.at, i18n.Text("fix.form"), "key", f.key, "form", "{ nodes: 3, seed: 1, … }")
-		return Scene{At: f.at}
+		return Scene{LineNumber: f.at}
 	}
 	return r.scene(m, above, f.at)
 }
 
 // scene parses the fields of a scene, in the front matter or in a scene block.
 func (r *reader) scene(m *ast.MappingNode, above, at int) Scene {
-	s := Scene{At: at, Nodes: 3, Profile: config.ProfileNames()[0], Seed: 1}
+	s := Scene{LineNumber: at, Nodes: 3, Profile: config.ProfileNames()[0], Seed: 1}
 	for _, f := range r.fields(m, above, i18n.Text("part.scene-field"), sceneKeys) {
 		switch f.key {
 		case "nodes":
@@ -179,7 +179,7 @@ func (r *reader) scene(m *ast.MappingNode, above, at int) Scene {
 		case "seed":
 			s.Seed = r.number(f, 0, math.MaxUint64)
 		case "rules":
-			s.Off = r.rules(f, above)
+			s.DisabledRules = r.rules(f, above)
 		case "leader":
 			s.Leader = r.member(f)
 		case "client":
@@ -250,7 +250,7 @@ func (r *reader) view(m *ast.MappingNode, above int) View {
 
 func (r *reader) pane(l Line) string {
 	if !cue.IsScreen(l.Text) {
-		r.problem(l.At, unlisted(i18n.Text("part.pane"), l.Text, cue.Screens()))
+		r.problem(l.LineNumber, unlisted(i18n.Text("part.pane"), l.Text, cue.Screens()))
 	}
 	return l.Text
 }
@@ -326,7 +326,7 @@ func (r *reader) matchingList(f field, above int, pattern *regexp.Regexp, want i
 	lines := r.list(f, above, want)
 	for _, l := range lines {
 		if !pattern.MatchString(l.Text) {
-			r.problem(l.At, i18n.Text("fix.list-item"), "key", f.key, "word", short(l.Text), "form", want)
+			r.problem(l.LineNumber, i18n.Text("fix.list-item"), "key", f.key, "word", short(l.Text), "form", want)
 		}
 	}
 	return lines

@@ -10,8 +10,8 @@ import (
 
 // Line is a command, predicate or name together with its position in the lesson file.
 type Line struct {
-	Text string
-	At   int // line number, from 1
+	Text       string
+	LineNumber int // line number, from 1
 }
 
 // Lesson is a parsed lesson file.
@@ -19,15 +19,15 @@ type Lesson struct {
 	File          string // file name as given to Parse, used in errors
 	ID            string // for example, "election"
 	Title         i18n.String
-	TitleAt       int    // line number of the title
+	TitleLine     int    // line number of the title
 	Kind          string // KindLesson, KindChallenge or KindDemo
-	Form          string // predominant type of exercise; the variable forms lists the valid values
+	ExerciseType  string // predominant type of exercise; the variable forms lists the valid values
 	Minutes       int
 	Prerequisites []Line     // IDs of prerequisite lessons
 	NextLesson    string     // for a demo, ID of the lesson that it introduces
-	Covers        []Line     // curriculum topic IDs, such as "EL01"
+	Topics        []Line     // curriculum topic IDs, such as "EL01"
 	Clients       i18n.Names // display names of the clients c1, c2, …
-	Ports         bool       // whether the lesson is played with etcdctl in another terminal; see terminal.go
+	UsesEtcdctl   bool       // whether the lesson is played with etcdctl in another terminal; see terminal.go
 	BuiltIn       bool       // whether the lesson is embedded in the program, and therefore trusted
 	Scene         Scene
 	View          View
@@ -52,15 +52,15 @@ var (
 
 // Scene is the initial state of the simulation for a lesson or step.
 type Scene struct {
-	At       int // line number
-	Nodes    int
-	Profile  string
-	Seed     uint64
-	Off      []string // sorted names of the disabled rules
-	Leader   raft.ID  // member that is elected first, or 0
-	Client   raft.ID  // member that the default client contacts, or 0 for any
-	Writes   []Line   // values written by successive presses of the c key, such as "seat=ana"
-	Commands []Line   // commands run after Leader is elected
+	LineNumber    int // line number
+	Nodes         int
+	Profile       string
+	Seed          uint64
+	DisabledRules []string // sorted names of the disabled rules
+	Leader        raft.ID  // member that is elected first, or 0
+	Client        raft.ID  // member that the default client contacts, or 0 for any
+	Writes        []Line   // values written by successive presses of the c key, such as "seat=ana"
+	Commands      []Line   // commands run after Leader is elected
 }
 
 // View selects the views that a lesson displays.
@@ -71,29 +71,29 @@ type View struct {
 
 // Step is one section of a lesson. It consists of a prelude, a question, an action or observation, and an explanation.
 type Step struct {
-	ID       string
-	At       int
-	Prelude  []Line // commands run before the learner acts; the "film" block of the file
-	Text     i18n.String
-	Question *Question   // question to answer first, or nil
-	Do       i18n.String // tells the learner what to press or type
-	Choices  []Choice    // actions that the learner can choose repeatedly; replaces Do
-	Solution []Line      // commands that reach the goal; played automatically if WatchOnly
-	Segments []Segment   // for a demo, Solution split into narrated segments
-	Goal     Goal
-	Violates *ExpectedViolation // invariant that the step violates on purpose, or nil
-	Hints    []Hint
-	Mistakes []Mistake
-	Observe  []Line      // predicates for the claims in the text; they must hold after Solution
-	Explain  i18n.String // shown once the goal is reached
-	Note     string      // speaker notes
-	Links    []Link
-	Pause    bool     // whether the simulation is paused during the step
-	Hidden   []string // views, or Headline, hidden until the question is answered
-	View     *View    // view from this step on, or nil
-	Allow    []Line   // permitted commands; empty permits all
-	Deny     []Line   // forbidden commands
-	Scene    *Scene   // if not nil, the step starts a new simulation
+	ID         string
+	LineNumber int
+	Prelude    []Line // commands run before the learner acts; the "film" block of the file
+	Text       i18n.String
+	Question   *Question   // question to answer first, or nil
+	Do         i18n.String // tells the learner what to press or type
+	Choices    []Choice    // actions that the learner can choose repeatedly; replaces Do
+	Solution   []Line      // commands that reach the goal; played automatically if WatchOnly
+	Segments   []Segment   // for a demo, Solution split into narrated segments
+	Goal       Goal
+	Violates   *ExpectedViolation // invariant that the step violates on purpose, or nil
+	Hints      []Hint
+	Mistakes   []Mistake
+	Assertions []Line      // predicates for the claims in the text; they must hold after Solution
+	Explain    i18n.String // shown once the goal is reached
+	Note       string      // speaker notes
+	Links      []Link
+	Pause      bool     // whether the simulation is paused during the step
+	Hidden     []string // views, or Headline, hidden until the question is answered
+	View       *View    // view from this step on, or nil
+	Allow      []Line   // permitted commands; empty permits all
+	Deny       []Line   // forbidden commands
+	Scene      *Scene   // if not nil, the step starts a new simulation
 }
 
 // WatchOnly reports whether the step requires no action from the learner.
@@ -101,44 +101,44 @@ func (s *Step) WatchOnly() bool { return s.Do.Empty() && len(s.Choices) == 0 }
 
 // Choice is an action that the learner selects by pressing its letter.
 type Choice struct {
-	At       int
-	Text     i18n.String
-	Commands []Line
+	LineNumber int
+	Text       i18n.String
+	Commands   []Line
 }
 
 // ExpectedViolation names an invariant that a step violates, and the disabled rule that allows it, if any.
 type ExpectedViolation struct {
-	At              int
+	LineNumber      int
 	Invariant, Rule string
 }
 
 // Question is a multiple-choice or free-text question in a step or in the review.
 type Question struct {
-	ID      string // ID of the step, or "review-N"
-	At      int
-	Text    i18n.String
-	Options []Option    // empty for a free-text question
-	Answer  i18n.String // expected answer to a free-text question
-	Verify  Line        // predicate that confirms the correct answer after the step, if any
+	ID         string // ID of the step, or "review-N"
+	LineNumber int
+	Text       i18n.String
+	Options    []Option    // empty for a free-text question
+	Answer     i18n.String // expected answer to a free-text question
+	Verify     Line        // predicate that confirms the correct answer after the step, if any
 }
 
 // Option is one answer to a multiple-choice question.
 type Option struct {
-	At      int
-	Correct bool
-	Text    i18n.String
-	Reason  i18n.String
+	LineNumber int
+	Correct    bool
+	Text       i18n.String
+	Reason     i18n.String
 }
 
 // Goal holds the conditions for completing a step.
 type Goal struct {
-	At         int
-	Conditions []Line // predicates that must all hold at the same time
-	Keep       []Line // predicates that must hold throughout the step
-	Never      []Line // predicates that must never hold during the step
-	Within     int    // time limit in ticks, or 0 for none (Verify then applies DefaultTicks)
-	Budget     int    // maximum number of fault commands, or -1 for no limit
-	Par        int    // fewest commands known to reach the goal, or 0
+	LineNumber  int
+	Conditions  []Line // predicates that must all hold at the same time
+	Keep        []Line // predicates that must hold throughout the step
+	Never       []Line // predicates that must never hold during the step
+	Within      int    // time limit in ticks, or 0 for none (Verify then applies DefaultTicks)
+	Budget      int    // maximum number of fault commands, or -1 for no limit
+	MinCommands int    // fewest commands known to reach the goal, or 0
 }
 
 // HintKind specifies what triggers a hint.
@@ -153,25 +153,25 @@ const (
 
 // Hint is a piece of advice for a step.
 type Hint struct {
-	At    int
-	Kind  HintKind
-	When  Line // predicate, for HintWhen
-	After int  // number of commands, for HintAfter
-	Text  i18n.String
+	LineNumber int
+	Kind       HintKind
+	When       Line // predicate, for HintWhen
+	After      int  // number of commands, for HintAfter
+	Text       i18n.String
 }
 
 // Mistake is an anticipated wrong solution. Verify checks that it misses the goal and triggers its hint.
 type Mistake struct {
-	At       int
-	Commands []Line
-	Hint     int // index in the step's Hints
+	LineNumber int
+	Commands   []Line
+	Hint       int // index in the step's Hints
 }
 
 // Link is a reference for further reading.
 type Link struct {
-	At    int
-	Title string
-	URL   string // may be empty
+	LineNumber int
+	Title      string
+	URL        string // may be empty
 }
 
 // Headline is the value in Step.Hidden that hides the narration of the step's prelude.

@@ -45,9 +45,9 @@ func pair(key string) []string {
 func Lint(l *Lesson) Problems {
 	_, problems := compile(l)
 	w := &linter{file: l.File, problems: problems}
-	w.text(l.Scene.At, i18n.Text("part.lesson-goal"), l.Goal, textLimit)
-	w.text(l.Scene.At, i18n.Text("part.end"), l.End, cardLimit)
-	w.text(l.Scene.At, i18n.Text("part.work"), l.InPractice, textLimit)
+	w.text(l.Scene.LineNumber, i18n.Text("part.lesson-goal"), l.Goal, textLimit)
+	w.text(l.Scene.LineNumber, i18n.Text("part.end"), l.End, cardLimit)
+	w.text(l.Scene.LineNumber, i18n.Text("part.work"), l.InPractice, textLimit)
 	for i := range l.Steps {
 		w.step(&l.Steps[i])
 	}
@@ -58,13 +58,13 @@ func Lint(l *Lesson) Problems {
 		w.problem(0, i18n.Text("fix.steps"), "n", n, "of", maxSteps)
 	}
 	if l.Kind == KindDemo {
-		w.text(l.TitleAt, i18n.Text("part.question"), l.Title, titleLimit)
-		w.text(l.Steps[0].At, i18n.Text("part.answer"), l.Conclusion(), conclusionLimit)
+		w.text(l.TitleLine, i18n.Text("part.question"), l.Title, titleLimit)
+		w.text(l.Steps[0].LineNumber, i18n.Text("part.answer"), l.Conclusion(), conclusionLimit)
 		return w.problems.sorted()
 	}
 	w.title(l)
 	if s := &l.Steps[0]; s.WatchOnly() && s.Question == nil {
-		w.problem(s.At, i18n.Text("fix.begins"))
+		w.problem(s.LineNumber, i18n.Text("fix.begins"))
 	}
 	return w.problems.sorted()
 }
@@ -86,32 +86,32 @@ func (w *linter) title(l *Lesson) {
 		most int
 	}{{l.Title[i18n.English], maxLetters}, {l.Title[i18n.Chinese], maxLetters / 2}} {
 		if n := utf8.RuneCountInString(t.text); n > t.most {
-			w.problem(l.TitleAt, i18n.Text("fix.long-title"), "title", t.text, "n", n, "of", t.most)
+			w.problem(l.TitleLine, i18n.Text("fix.long-title"), "title", t.text, "n", n, "of", t.most)
 		}
 	}
 }
 
 func (w *linter) step(s *Step) {
-	w.text(s.At, i18n.Text("part.text"), s.Text, textLimit)
-	w.text(s.At, i18n.Text("part.task"), s.Do, taskLimit)
-	w.text(s.At, i18n.Text("part.explained"), s.Explain, textLimit)
+	w.text(s.LineNumber, i18n.Text("part.text"), s.Text, textLimit)
+	w.text(s.LineNumber, i18n.Text("part.task"), s.Do, taskLimit)
+	w.text(s.LineNumber, i18n.Text("part.explained"), s.Explain, textLimit)
 	for _, seg := range s.Segments {
-		w.text(seg.At, i18n.Text("part.text"), seg.Text, segmentLimit)
+		w.text(seg.LineNumber, i18n.Text("part.text"), seg.Text, segmentLimit)
 	}
 	for _, c := range s.Choices {
-		w.text(c.At, i18n.Text("part.choice"), c.Text, optionLimit)
+		w.text(c.LineNumber, i18n.Text("part.choice"), c.Text, optionLimit)
 	}
 	for _, h := range s.Hints {
-		w.text(h.At, i18n.Text("part.hint"), h.Text, textLimit)
+		w.text(h.LineNumber, i18n.Text("part.hint"), h.Text, textLimit)
 		if h.Text.Empty() {
-			w.problem(h.At, i18n.Text("fix.hint-empty"))
+			w.problem(h.LineNumber, i18n.Text("fix.hint-empty"))
 		}
 		if h.Kind != HintShow {
 			w.checkSpoiler(h, s)
 		}
 	}
 	if !s.WatchOnly() && len(s.Hints) == 0 {
-		w.problem(s.At, i18n.Text("fix.hints"), "step", s.ID)
+		w.problem(s.LineNumber, i18n.Text("fix.hints"), "step", s.ID)
 	}
 	if s.Question != nil {
 		w.question(s.Question, questionLimit)
@@ -122,17 +122,17 @@ func (w *linter) step(s *Step) {
 func (w *linter) checkSpoiler(h Hint, s *Step) {
 	for _, l := range s.Solution {
 		if strings.Contains(l.Text, " ") && strings.Contains(h.Text[i18n.English]+"\n"+h.Text[i18n.Chinese], l.Text) {
-			w.problem(h.At, i18n.Text("fix.hint-tells"), "command", short(l.Text))
+			w.problem(h.LineNumber, i18n.Text("fix.hint-tells"), "command", short(l.Text))
 		}
 	}
 }
 
 func (w *linter) question(q *Question, m lengthLimit) {
-	w.text(q.At, i18n.Text("part.question"), q.Text, m)
-	w.text(q.At, i18n.Text("part.answer"), q.Answer, reasonLimit)
+	w.text(q.LineNumber, i18n.Text("part.question"), q.Text, m)
+	w.text(q.LineNumber, i18n.Text("part.answer"), q.Answer, reasonLimit)
 	for _, o := range q.Options {
-		w.text(o.At, i18n.Text("part.option"), o.Text, optionLimit)
-		w.text(o.At, i18n.Text("part.reason"), o.Reason, reasonLimit)
+		w.text(o.LineNumber, i18n.Text("part.option"), o.Text, optionLimit)
+		w.text(o.LineNumber, i18n.Text("part.reason"), o.Reason, reasonLimit)
 	}
 }
 

@@ -29,10 +29,10 @@ func (p *Progress) Merge(file *Progress) {
 
 // merged returns the three-way merge of one lesson's progress. The argument was is the common base.
 func merged(was, ours, theirs LessonProgress) LessonProgress {
-	out := LessonProgress{Done: ours.Done || theirs.Done, At: theirs.At}
+	out := LessonProgress{Done: ours.Done || theirs.Done, NextStep: theirs.NextStep}
 	out.Answers = changed(was.Answers, ours.Answers, theirs.Answers)
-	if ours.At != was.At || ours.Done && !theirs.Done {
-		out.At = ours.At
+	if ours.NextStep != was.NextStep || ours.Done && !theirs.Done {
+		out.NextStep = ours.NextStep
 	}
 	out.Cards = theirs.Cards
 	if was.Done || !theirs.Done { // if both sides completed the lesson, keep the file's review cards

@@ -10,9 +10,9 @@ import (
 
 // Segment is one part of a demo's narration: some commands and a sentence that describes their effect.
 type Segment struct {
-	At       int    // line number of the sentence
-	Commands []Line // includes at least one expect, which verifies the sentence
-	Text     i18n.String
+	LineNumber int    // line number of the sentence
+	Commands   []Line // includes at least one expect, which verifies the sentence
+	Text       i18n.String
 }
 
 // SegmentView is a segment that has been played.
@@ -32,16 +32,16 @@ func (r *reader) readStory(f fenceBlock) {
 	for rest := f.lines; len(meaningful(rest)) > 0; {
 		begins := slices.IndexFunc(rest, func(l Line) bool { _, _, found := cutLang(l.Text); return found })
 		if begins < 0 {
-			r.problem(meaningful(rest)[0].At, i18n.Text("fix.untold"))
+			r.problem(meaningful(rest)[0].LineNumber, i18n.Text("fix.untold"))
 			return
 		}
 		end := begins
 		for end < len(rest) && tells(rest[end]) {
 			end++
 		}
-		s := Segment{At: rest[begins].At, Commands: meaningful(rest[:begins]), Text: r.pair(rest[begins:end])}
+		s := Segment{LineNumber: rest[begins].LineNumber, Commands: meaningful(rest[:begins]), Text: r.pair(rest[begins:end])}
 		checks := slices.ContainsFunc(s.Commands, func(l Line) bool { return strings.HasPrefix(l.Text, "expect ") })
-		r.need(checks, s.At, i18n.Text("fix.unchecked"))
+		r.need(checks, s.LineNumber, i18n.Text("fix.unchecked"))
 		r.countCommands(s.Commands)
 		r.step.Segments, r.step.Solution = append(r.step.Segments, s), append(r.step.Solution, s.Commands...)
 		rest = rest[end:]

@@ -35,7 +35,7 @@ func TestNotes(t *testing.T) {
 	}
 	for _, c := range append(Course(), Demos()...) {
 		for _, l := range c.Lessons {
-			for _, id := range l.Covers {
+			for _, id := range l.Topics {
 				if !known[id.Text] {
 					t.Errorf("%s covers %s, which is not in lessons/notes", l.ID, id.Text)
 				}

@@ -146,7 +146,7 @@ func Notes() []NoteGroup {
 	cover := func(kind string, all []Chapter) {
 		for _, c := range all {
 			for _, l := range c.Lessons {
-				for _, id := range l.Covers {
+				for _, id := range l.Topics {
 					covered[id.Text] = append(covered[id.Text], kind+l.ID)
 				}
 			}

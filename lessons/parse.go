@@ -236,10 +236,10 @@ func (r *reader) beginStep(id string, at int) {
 	}
 	for i := range r.lesson.Steps {
 		if r.lesson.Steps[i].ID == id {
-			r.problem(at, i18n.Text("fix.step-twice"), "step", id, "line", r.lesson.Steps[i].At)
+			r.problem(at, i18n.Text("fix.step-twice"), "step", id, "line", r.lesson.Steps[i].LineNumber)
 		}
 	}
-	r.lesson.Steps = append(r.lesson.Steps, Step{ID: id, At: at, Goal: Goal{Budget: -1}})
+	r.lesson.Steps = append(r.lesson.Steps, Step{ID: id, LineNumber: at, Goal: Goal{Budget: -1}})
 	r.step = &r.lesson.Steps[len(r.lesson.Steps)-1]
 }
 
@@ -267,7 +267,7 @@ func (r *reader) paragraph(lines []Line) {
 		r.cards(lines)
 	default:
 		if r.sections == 0 {
-			r.problem(lines[0].At, i18n.Text("fix.too-early"))
+			r.problem(lines[0].LineNumber, i18n.Text("fix.too-early"))
 		}
 	}
 }
@@ -275,7 +275,7 @@ func (r *reader) paragraph(lines []Line) {
 // once parses lines into the text t, which a lesson may set only once. It reports a problem if t is already set.
 func (r *reader) once(t *i18n.String, what i18n.String, lines []Line) {
 	if !t.Empty() {
-		r.problem(lines[0].At, i18n.Text("fix.two-texts"), "what", what)
+		r.problem(lines[0].LineNumber, i18n.Text("fix.two-texts"), "what", what)
 		return
 	}
 	*t = r.pair(lines)

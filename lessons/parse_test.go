@@ -51,7 +51,7 @@ func TestPresetOfRules(t *testing.T) {
 		if !ok {
 			t.Fatal(r.problems)
 		}
-		if got := r.scene(m, 0, 0).Off; !slices.Equal(got, want) || len(r.problems) > 0 {
+		if got := r.scene(m, 0, 0).DisabledRules; !slices.Equal(got, want) || len(r.problems) > 0 {
 			t.Errorf("rules: %s switches off %v, with problems %v", word, got, r.problems)
 		}
 	}
@@ -112,8 +112,8 @@ func change(t *testing.T, d *datadriven.TestData, base string) string {
 func describe(l *Lesson) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %s / %s, %s %s, %d min, needs %v covers %v\n",
-		l.ID, l.Title[i18n.English], l.Title[i18n.Chinese], l.Kind, l.Form, l.Minutes, joinLines(l.Prerequisites),
-		joinLines(l.Covers))
+		l.ID, l.Title[i18n.English], l.Title[i18n.Chinese], l.Kind, l.ExerciseType, l.Minutes, joinLines(l.Prerequisites),
+		joinLines(l.Topics))
 	describeScene(&b, "scene", &l.Scene)
 	fmt.Fprintf(&b, "view %v zoom %q\ngoal %s / %s\nend %s / %s\n",
 		l.View.Focus, l.View.Zoom, l.Goal[i18n.English], l.Goal[i18n.Chinese], l.End[i18n.English], l.End[i18n.Chinese])
@@ -128,12 +128,12 @@ func describe(l *Lesson) string {
 
 func describeScene(b *strings.Builder, name string, s *Scene) {
 	fmt.Fprintf(b, "%s at %d: %d nodes, %s, seed %d, off %v, leader %d, client %d, writes %s, commands %s\n",
-		name, s.At, s.Nodes, s.Profile, s.Seed, s.Off, s.Leader, s.Client, joinLines(s.Writes),
+		name, s.LineNumber, s.Nodes, s.Profile, s.Seed, s.DisabledRules, s.Leader, s.Client, joinLines(s.Writes),
 		joinLines(s.Commands))
 }
 
 func describeStep(b *strings.Builder, s *Step) {
-	fmt.Fprintf(b, "step %s at %d: %s / %s\n", s.ID, s.At, s.Text[i18n.English], s.Text[i18n.Chinese])
+	fmt.Fprintf(b, "step %s at %d: %s / %s\n", s.ID, s.LineNumber, s.Text[i18n.English], s.Text[i18n.Chinese])
 	if s.Scene != nil {
 		describeScene(b, "  scene", s.Scene)
 	}
@@ -159,14 +159,14 @@ func describeStep(b *strings.Builder, s *Step) {
 	show("do", strings.TrimSuffix(s.Do[i18n.English]+" / "+s.Do[i18n.Chinese], " / "))
 	show("solution", joinLines(s.Solution))
 	fmt.Fprintf(b, "  goal %s; keep %s; never %s; within %d; budget %d; par %d\n", joinLines(s.Goal.Conditions),
-		joinLines(s.Goal.Keep), joinLines(s.Goal.Never), s.Goal.Within, s.Goal.Budget, s.Goal.Par)
+		joinLines(s.Goal.Keep), joinLines(s.Goal.Never), s.Goal.Within, s.Goal.Budget, s.Goal.MinCommands)
 	for _, h := range s.Hints {
 		fmt.Fprintf(b, "  hint %d %q %d: %s / %s\n", h.Kind, h.When.Text, h.After, h.Text[i18n.English], h.Text[i18n.Chinese])
 	}
 	for _, m := range s.Mistakes {
 		fmt.Fprintf(b, "  mistake %s brings up hint %d\n", joinLines(m.Commands), m.Hint)
 	}
-	show("observe", joinLines(s.Observe))
+	show("observe", joinLines(s.Assertions))
 	show("explain", strings.TrimSuffix(s.Explain[i18n.English]+" / "+s.Explain[i18n.Chinese], " / "))
 	show("note", fmt.Sprintf("%q", s.Note))
 	show("allow", joinLines(s.Allow))
@@ -181,7 +181,8 @@ func describeStep(b *strings.Builder, s *Step) {
 
 func describeQuestion(b *strings.Builder, q *Question) {
 	fmt.Fprintf(b, "  question %s at %d: %s / %s = %s / %s; verify %s\n",
-		q.ID, q.At, q.Text[i18n.English], q.Text[i18n.Chinese], q.Answer[i18n.English], q.Answer[i18n.Chinese], q.Verify.Text)
+		q.ID, q.LineNumber, q.Text[i18n.English], q.Text[i18n.Chinese],
+		q.Answer[i18n.English], q.Answer[i18n.Chinese], q.Verify.Text)
 	for _, o := range q.Options {
 		fmt.Fprintf(b, "    %t %s / %s: %s / %s\n", o.Correct, o.Text[i18n.English], o.Text[i18n.Chinese],
 			o.Reason[i18n.English], o.Reason[i18n.Chinese])

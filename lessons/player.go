@@ -123,7 +123,7 @@ func (p *Player) runPrelude(lines []Line) error {
 	for _, l := range lines {
 		p.jump()
 		if err := runScripted(p.Session(), l.Text, p.Session().Exec); err != nil {
-			return Problems{{p.lesson.File, l.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
+			return Problems{{p.lesson.File, l.LineNumber, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 		}
 	}
 	return nil
@@ -480,12 +480,12 @@ func (p *Player) runLines(lines []Line) error {
 	for _, l := range lines {
 		if option, picks := strings.CutPrefix(l.Text, "pick "); picks {
 			if err := p.Choose(option); err != nil {
-				return Problems{{p.lesson.File, l.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
+				return Problems{{p.lesson.File, l.LineNumber, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 			}
 			continue
 		}
 		if err := p.act(l); err != nil {
-			return Problems{{p.lesson.File, l.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
+			return Problems{{p.lesson.File, l.LineNumber, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 		}
 	}
 	return nil

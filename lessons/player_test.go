@@ -170,7 +170,7 @@ func show(v PlayerView) string {
 	for _, c := range v.Choices {
 		line("choose "+c.Letter, true, "%s", c.Text[i18n.English])
 	}
-	line("par", v.Par > 0, "%d, used %d", v.Par, v.Used)
+	line("par", v.MinCommands > 0, "%d, used %d", v.MinCommands, v.CommandsUsed)
 	for _, c := range v.Goal {
 		line("goal", true, "%t %s", c.Met, c.Source)
 	}
@@ -180,7 +180,7 @@ func show(v PlayerView) string {
 		line("hint", true, "%s", h[i18n.English])
 	}
 	line("hints", v.MoreHints > 0, "%d more", v.MoreHints)
-	line("met", v.Met, "%s", v.Explain[i18n.English])
+	line("met", v.GoalMet, "%s", v.Explain[i18n.English])
 	line("pause", v.Pause, "here")
 	line("note", v.Note != "", "%q", v.Note)
 	return b.String()

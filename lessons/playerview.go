@@ -7,42 +7,42 @@ import (
 
 // PlayerView is a snapshot of everything needed to render a lesson, in all its languages.
 type PlayerView struct {
-	ID         string
-	Title      i18n.String
-	Objective  i18n.String
-	Kind       string
-	StepID     string // ID of the current step, or "" if the lesson is finished
-	Step       int    // number of the current step, from 1; Steps+1 if the lesson is finished
-	Steps      int
-	Text       i18n.String   // text of the step
-	Segments   []SegmentView // narration of a demo
-	Do         i18n.String   // tells the learner what to press or type
-	ShellLine  string        // next etcdctl command in a lesson with ports, or ""
-	Choices    []OptionView  // actions to choose from; replaces Do
-	Choice     i18n.String   // text of the latest choice
-	Chosen     bool          // whether there is a choice to undo
-	Question   *QuestionView
-	Goal       []Condition
-	Used, Par  int           // commands used in this step, and the fewest known to suffice
-	Met        bool          // whether the goal was reached, so that Next succeeds
-	Since      uint64        // ID of the last event before the learner could act in this step
-	Failure    Failure       // why the step can no longer succeed; zero if it still can
-	Explain    i18n.String   // the step's explanation, set once the goal is reached
-	Hints      []i18n.String // hints currently shown
-	MoreHints  int           // number of hints still available on request
-	Waiting    bool          // whether time and commands are blocked until the question is answered
-	Pause      bool          // see Step.Pause
-	Hidden     []string
-	Focus      []string // names of the views to display; see View.Focus
-	Zoom       string
-	Client     raft.ID // see Scene.Client
-	Links      []Link
-	Note       string      // speaker notes
-	Violates   string      // invariant that the step violates on purpose, or ""
-	Writes     []Line      // see Scene.Writes
-	Finished   bool        // whether all steps are complete
-	End        i18n.String // see Lesson.End
-	InPractice i18n.String // see Lesson.InPractice
+	ID                        string
+	Title                     i18n.String
+	Objective                 i18n.String
+	Kind                      string
+	StepID                    string // ID of the current step, or "" if the lesson is finished
+	Step                      int    // number of the current step, from 1; Steps+1 if the lesson is finished
+	Steps                     int
+	Text                      i18n.String   // text of the step
+	Segments                  []SegmentView // narration of a demo
+	Do                        i18n.String   // tells the learner what to press or type
+	ShellLine                 string        // next etcdctl command in a lesson with ports, or ""
+	Choices                   []OptionView  // actions to choose from; replaces Do
+	Choice                    i18n.String   // text of the latest choice
+	CanUndoChoice             bool          // whether there is a choice to undo
+	Question                  *QuestionView
+	Goal                      []Condition
+	CommandsUsed, MinCommands int           // commands used in this step, and the fewest known to suffice
+	GoalMet                   bool          // whether the goal was reached, so that Next succeeds
+	Since                     uint64        // ID of the last event before the learner could act in this step
+	Failure                   Failure       // why the step can no longer succeed; zero if it still can
+	Explain                   i18n.String   // the step's explanation, set once the goal is reached
+	Hints                     []i18n.String // hints currently shown
+	MoreHints                 int           // number of hints still available on request
+	Waiting                   bool          // whether time and commands are blocked until the question is answered
+	Pause                     bool          // see Step.Pause
+	Hidden                    []string
+	Focus                     []string // names of the views to display; see View.Focus
+	Zoom                      string
+	Client                    raft.ID // see Scene.Client
+	Links                     []Link
+	Note                      string      // speaker notes
+	Violates                  string      // invariant that the step violates on purpose, or ""
+	Writes                    []Line      // see Scene.Writes
+	Finished                  bool        // whether all steps are complete
+	End                       i18n.String // see Lesson.End
+	InPractice                i18n.String // see Lesson.InPractice
 }
 
 // Condition is one line of the goal.
@@ -97,11 +97,11 @@ func (p *Player) View() PlayerView {
 	v.conclude(step, run)
 	v.StepID, v.Text, v.Do, v.Note = step.ID, step.Text, step.Do, step.Note
 	v.ShellLine = p.shellLine(step, run)
-	v.Links, v.Pause, v.Met, v.Failure = step.Links, step.Pause, run.met, run.failure
-	if v.Chosen = len(run.chosen) > 0; v.Chosen {
+	v.Links, v.Pause, v.GoalMet, v.Failure = step.Links, step.Pause, run.met, run.failure
+	if v.CanUndoChoice = len(run.chosen) > 0; v.CanUndoChoice {
 		v.Choice = run.choice
 	}
-	v.Waiting, v.Used, v.Par = run.waits(step), p.commands()-run.commands, step.Goal.Par
+	v.Waiting, v.CommandsUsed, v.MinCommands = run.waits(step), p.commands()-run.commands, step.Goal.MinCommands
 	for i, c := range step.Choices {
 		v.Choices = append(v.Choices, OptionView{letter(i), c.Text})
 	}
@@ -130,11 +130,11 @@ func (p *Player) View() PlayerView {
 
 // AwaitsChoice reports whether the learner has made a prediction and must now make a choice to test it.
 func (v *PlayerView) AwaitsChoice() bool {
-	return v.Question != nil && v.Question.Answer != "" && len(v.Choices) > 0 && !v.Chosen && !v.Met
+	return v.Question != nil && v.Question.Answer != "" && len(v.Choices) > 0 && !v.CanUndoChoice && !v.GoalMet
 }
 
-// Explained returns the explanations of the completed steps, newest first.
-func (p *Player) Explained() (out []i18n.String) {
+// Explanations returns the explanations of the completed steps, newest first.
+func (p *Player) Explanations() (out []i18n.String) {
 	for i := min(p.at, len(p.runs)-1); i >= 0; i-- {
 		if text := p.lesson.Steps[i].Explain; p.runs[i].met && !text.Empty() {
 			out = append(out, text)

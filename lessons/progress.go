@@ -21,10 +21,10 @@ type Progress struct {
 
 // LessonProgress is a learner's progress in one lesson.
 type LessonProgress struct {
-	Done    bool
-	At      string            // ID of the next step, or "" for the first
-	Answers map[string]string // keyed by step ID
-	Cards   map[string]Card   // keyed by review question ID
+	Done     bool
+	NextStep string            // ID of the next step, or "" for the first
+	Answers  map[string]string // keyed by step ID
+	Cards    map[string]Card   // keyed by review question ID
 }
 
 const progressHeader = "etcdscope progress 1"
@@ -40,7 +40,8 @@ func (p *Progress) Record(pl *Player, today time.Time) {
 	}
 	was := p.Lessons[pl.lesson.ID]
 	entry := LessonProgress{
-		Done: was.Done || pl.at == len(pl.runs), At: pl.View().StepID, Answers: maps.Clone(was.Answers), Cards: was.Cards,
+		Done: was.Done || pl.at == len(pl.runs), NextStep: pl.View().StepID,
+		Answers: maps.Clone(was.Answers), Cards: was.Cards,
 	}
 	if entry.Answers == nil {
 		entry.Answers = map[string]string{}
@@ -66,7 +67,7 @@ func (p *Progress) Save(w io.Writer) error {
 		if l.Done {
 			state = "done"
 		}
-		fmt.Fprintf(&b, "lesson %s\n", strings.TrimRight(id+" "+state+" "+l.At, " "))
+		fmt.Fprintf(&b, "lesson %s\n", strings.TrimRight(id+" "+state+" "+l.NextStep, " "))
 		for _, q := range slices.Sorted(maps.Keys(l.Answers)) {
 			fmt.Fprintf(&b, "answer %s %s %s\n", id, q, strconv.Quote(l.Answers[q]))
 		}
@@ -129,7 +130,7 @@ func (p *Progress) readLesson(fields []string) error {
 		return fmt.Errorf("%q: want done or begun", short(fields[2]))
 	}
 	if len(fields) == 4 {
-		l.At = fields[3]
+		l.NextStep = fields[3]
 	}
 	p.Lessons[fields[1]] = l
 	return nil

@@ -87,7 +87,7 @@ func TestProgress(t *testing.T) {
 	wantSaved(t, &progress, "lesson small begun second\nanswer small first \"a\"\n")
 
 	_, again := smallLesson(t)
-	must(again.Resume(progress.Lessons["small"].At))
+	must(again.Resume(progress.Lessons["small"].NextStep))
 	if v := again.View(); v.StepID != "second" || again.Session().View().Members[0].Up {
 		t.Fatalf("resumed at %q", v.StepID)
 	}

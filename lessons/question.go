@@ -13,7 +13,7 @@ const maxOptions = 4
 
 // readPredict parses a multiple-choice question in a step or in the review.
 func (r *reader) readPredict(f fenceBlock) {
-	q := Question{At: f.at}
+	q := Question{LineNumber: f.at}
 	var head []Line
 	var options [][]Line
 	for _, l := range f.lines {
@@ -22,7 +22,7 @@ func (r *reader) readPredict(f fenceBlock) {
 		case strings.HasPrefix(l.Text, "- "), strings.HasPrefix(l.Text, "* "):
 			options = append(options, []Line{l})
 		case strings.HasPrefix(l.Text, "verify:"):
-			q.Verify = Line{strings.TrimSpace(strings.TrimPrefix(l.Text, "verify:")), l.At}
+			q.Verify = Line{strings.TrimSpace(strings.TrimPrefix(l.Text, "verify:")), l.LineNumber}
 		case trimmed == "":
 		case len(options) > 0:
 			options[len(options)-1] = append(options[len(options)-1], l)
@@ -43,7 +43,7 @@ func (r *reader) readPredict(f fenceBlock) {
 // option parses one option. It is either "- text | en: reason | zh: reason", or "- en: text | reason" followed by an
 // indented "zh: text | reason".
 func (r *reader) option(lines []Line) Option {
-	o := Option{At: lines[0].At, Correct: lines[0].Text[0] == '*'}
+	o := Option{LineNumber: lines[0].LineNumber, Correct: lines[0].Text[0] == '*'}
 	first := strings.TrimSpace(lines[0].Text[1:])
 	if _, _, long := cutLang(first); !long {
 		r.shortOption(&o, first, lines[1:])
@@ -58,7 +58,7 @@ func (r *reader) option(lines []Line) Option {
 		if _, _, found := cutLang(t); !found {
 			t = "  " + t
 		}
-		texts = append(texts, Line{t, l.At})
+		texts = append(texts, Line{t, l.LineNumber})
 	}
 	for l, text := range r.pair(texts) {
 		o.Text[l], o.Reason[l] = cutBar(text)
@@ -82,21 +82,21 @@ func (r *reader) shortOption(o *Option, line string, more []Line) {
 		if lang, reason, found := cutLang(strings.TrimSpace(p)); found {
 			o.Reason[lang] = reason
 		} else {
-			r.problem(o.At, i18n.Text("fix.short-option"), "text", short(strings.TrimSpace(p)))
+			r.problem(o.LineNumber, i18n.Text("fix.short-option"), "text", short(strings.TrimSpace(p)))
 		}
 	}
 }
 
 // readAsk parses a free-text question and its answer.
 func (r *reader) readAsk(f fenceBlock) {
-	q := Question{At: f.at}
+	q := Question{LineNumber: f.at}
 	var head []Line
 	for _, l := range f.lines {
 		if rest, ok := strings.CutPrefix(l.Text, "answer:"); ok {
 			word := strings.TrimSpace(rest)
 			q.Answer = locale.Untranslated(word)
 		} else if rest, ok := strings.CutPrefix(l.Text, "verify:"); ok {
-			q.Verify = Line{strings.TrimSpace(rest), l.At}
+			q.Verify = Line{strings.TrimSpace(rest), l.LineNumber}
 		} else {
 			head = append(head, l)
 		}
@@ -115,7 +115,7 @@ func (r *reader) addQuestion(q Question) {
 		q.ID = fmt.Sprintf("review-%d", len(r.lesson.Review)+1)
 		r.lesson.Review = append(r.lesson.Review, q)
 	case r.step.Question != nil:
-		r.problem(q.At, i18n.Text("fix.two-asked"))
+		r.problem(q.LineNumber, i18n.Text("fix.two-asked"))
 	default:
 		q.ID = r.step.ID
 		r.step.Question = &q
@@ -125,7 +125,7 @@ func (r *reader) addQuestion(q Question) {
 // cards parses the "question = answer" pairs of the review.
 func (r *reader) cards(lines []Line) {
 	for _, pair := range r.pairs(r.langLines(lines)) {
-		q := Question{At: pair.at}
+		q := Question{LineNumber: pair.at}
 		valid := true
 		for _, l := range r.languages() {
 			var ok bool

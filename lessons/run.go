@@ -12,7 +12,7 @@ func (p *Player) RunTo(t clock.Time, maxEvents int) (bool, error) {
 	if !ok {
 		return p.Session().RunTo(t, maxEvents)
 	}
-	if run.waits(step) && !p.lesson.Ports { // etcdctl requests must be served even before the answer
+	if run.waits(step) && !p.lesson.UsesEtcdctl { // etcdctl requests must be served even before the answer
 		return false, ErrUnanswered
 	}
 	before := p.verdict()

@@ -18,7 +18,7 @@ import (
 func openScene(scene *Scene, o session.Options) (*session.Session, int, error) {
 	s, err := session.New(scene.config(), o)
 	if err != nil {
-		return nil, scene.At, err
+		return nil, scene.LineNumber, err
 	}
 	if at, err := scene.prepare(s); err != nil {
 		return nil, at, errors.Join(err, s.Close())
@@ -33,18 +33,18 @@ func (l *Lesson) Open(o session.Options) (*session.Session, error) {
 }
 
 func (scene *Scene) config() config.Config {
-	return config.Config{Seed: scene.Seed, Nodes: scene.Nodes, Profile: scene.Profile, Off: scene.Off}
+	return config.Config{Seed: scene.Seed, Nodes: scene.Nodes, Profile: scene.Profile, Off: scene.DisabledRules}
 }
 
 func (scene *Scene) prepare(s *session.Session) (int, error) {
 	if scene.Leader != 0 {
 		if err := elect(s, scene.Leader); err != nil {
-			return scene.At, err
+			return scene.LineNumber, err
 		}
 	}
 	for _, l := range scene.Commands {
 		if err := runScripted(s, l.Text, s.Exec); err != nil {
-			return l.At, fmt.Errorf("%s: %w", l.Text, err)
+			return l.LineNumber, fmt.Errorf("%s: %w", l.Text, err)
 		}
 	}
 	return 0, nil

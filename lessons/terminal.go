@@ -18,7 +18,7 @@ const etcdctl = "etcdctl "
 
 // ShellLines returns the etcdctl commands that the learner types in a step, one for each goal condition.
 func (l *Lesson) ShellLines(s *Step) []Line {
-	if !l.Ports || s.Do.Empty() {
+	if !l.UsesEtcdctl || s.Do.Empty() {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(s.Solution), func(l Line) bool { return !strings.HasPrefix(l.Text, etcdctl) })
@@ -52,13 +52,13 @@ func (c *compiler) shell(s *Step) {
 		saves := strings.Contains(l.Text, " snapshot ")
 		switch {
 		case !shellSafe.MatchString(l.Text), unsafeArgs.MatchString(l.Text), saves && !snapshotSave.MatchString(l.Text):
-			c.problem(l.At, i18n.Text("fix.shell-line"))
+			c.problem(l.LineNumber, i18n.Text("fix.shell-line"))
 		case len(l.Text) > longestShellLine:
-			c.problem(l.At, i18n.Text("fix.shell-long"), "n", len(l.Text), "of", longestShellLine)
+			c.problem(l.LineNumber, i18n.Text("fix.shell-long"), "n", len(l.Text), "of", longestShellLine)
 		}
 	}
 	if n := len(s.Goal.Conditions); len(lines) > 0 && len(lines) != n {
-		c.problem(s.Goal.At, i18n.Text("fix.shell-goal"), "n", n, "of", len(lines))
+		c.problem(s.Goal.LineNumber, i18n.Text("fix.shell-goal"), "n", n, "of", len(lines))
 	}
 }
 
@@ -77,7 +77,7 @@ func (p *Player) jump() {
 func (p *Player) leaveStep(run *stepRun) error {
 	s := p.Session()
 	switch {
-	case !p.lesson.Ports || !p.shares(run.metAt):
+	case !p.lesson.UsesEtcdctl || !p.shares(run.metAt):
 		return p.travel(run.metAt)
 	case s.Pos() < s.End():
 		return s.Seek(s.End())
@@ -88,7 +88,7 @@ func (p *Player) leaveStep(run *stepRun) error {
 // mayUndo reports whether the learner has issued a command in this step. Requests from external clients do not count,
 // because undo would skip them and revert one of the lesson's own commands.
 func (p *Player) mayUndo(run *stepRun) bool {
-	if !p.lesson.Ports {
+	if !p.lesson.UsesEtcdctl {
 		return p.commands() > run.commands
 	}
 	e := p.Session().LastUserCommand()

@@ -26,14 +26,14 @@ func (r *reader) langLines(lines []Line) []langLine {
 		switch {
 		case trimmed == "":
 		case found:
-			out = append(out, langLine{lang, rest, l.At})
+			out = append(out, langLine{lang, rest, l.LineNumber})
 		case indented && len(out) > 0:
 			last := &out[len(out)-1]
 			last.text = join(last.text, trimmed)
 		case len(out) > 0:
-			r.problem(l.At, i18n.Text("fix.margin"), "text", short(trimmed))
+			r.problem(l.LineNumber, i18n.Text("fix.margin"), "text", short(trimmed))
 		default:
-			r.problem(l.At, i18n.Text("fix.no-language"), "text", short(trimmed))
+			r.problem(l.LineNumber, i18n.Text("fix.no-language"), "text", short(trimmed))
 		}
 	}
 	return out

@@ -56,7 +56,7 @@ func (t *tracer) step(step *Step) error {
 		return err
 	}
 	t.events(from)
-	fmt.Fprintf(&t.text, "goal %s\n", outcomeWord(t.p.View().Met))
+	fmt.Fprintf(&t.text, "goal %s\n", outcomeWord(t.p.View().GoalMet))
 	return nil
 }
 

@@ -17,12 +17,12 @@ const DefaultTicks = 2000
 
 // Report is the result of Verify.
 type Report struct {
-	Lessons  []Verified
+	Lessons  []LessonStats
 	Problems Problems // empty if all lessons passed
 }
 
-// Verified holds the statistics of one lesson that Verify played.
-type Verified struct {
+// LessonStats holds the statistics of one lesson that Verify played.
+type LessonStats struct {
 	ID     string
 	File   string
 	Steps  int
@@ -132,9 +132,9 @@ func order(lessons []*Lesson) Problems {
 		for _, n := range l.Prerequisites {
 			switch _, known := needs[n.Text]; {
 			case !known:
-				ps = append(ps, Problem{l.File, n.At, i18n.FormatAll(i18n.Text("fix.no-need"), "id", n.Text)})
+				ps = append(ps, Problem{l.File, n.LineNumber, i18n.FormatAll(i18n.Text("fix.no-need"), "id", n.Text)})
 			case reaches(needs, n.Text, l.ID, nil):
-				ps = append(ps, Problem{l.File, n.At, i18n.FormatAll(i18n.Text("fix.circle"), "other", n.Text, "id", l.ID)})
+				ps = append(ps, Problem{l.File, n.LineNumber, i18n.FormatAll(i18n.Text("fix.circle"), "other", n.Text, "id", l.ID)})
 			}
 		}
 	}
@@ -155,7 +155,7 @@ func reaches(needs map[string][]Line, from, to string, path []string) bool {
 type verifier struct {
 	lesson   *Lesson
 	player   *Player
-	verified Verified
+	verified LessonStats
 	loose    int64 // ticks used by steps without their own limit
 	breaks   bool  // whether the lesson has violated an invariant on purpose in this session
 	problems Problems
@@ -167,7 +167,7 @@ func (r *Report) play(l *Lesson) {
 		r.add(l.File, err)
 		return
 	}
-	h := &verifier{lesson: l, player: p, verified: Verified{ID: l.ID, File: l.File, Steps: len(l.Steps)}}
+	h := &verifier{lesson: l, player: p, verified: LessonStats{ID: l.ID, File: l.File, Steps: len(l.Steps)}}
 	err = h.steps()
 	if closing := p.Close(); err == nil {
 		err = closing
@@ -212,7 +212,7 @@ func (h *verifier) steps() error {
 func (h *verifier) step(step *Step, i int) (bool, error) {
 	run := &h.player.runs[i]
 	if !step.WatchOnly() && (run.met || allTrue(run.conditions)) {
-		h.problem(step.Goal.At, i18n.Text("fix.holds-before"), "step", step.ID)
+		h.problem(step.Goal.LineNumber, i18n.Text("fix.holds-before"), "step", step.ID)
 	}
 	for m := range step.Mistakes {
 		if err := h.mistake(step, &step.Mistakes[m], run); err != nil {
@@ -238,13 +238,13 @@ func (h *verifier) mistake(step *Step, m *Mistake, run *stepRun) error {
 		}
 	}
 	if err := p.runLines(m.Commands); err != nil {
-		h.take(err, m.At)
+		h.take(err, m.LineNumber)
 	}
 	if run.met {
-		h.problem(m.At, i18n.Text("fix.wrong-reach"), "step", step.ID)
+		h.problem(m.LineNumber, i18n.Text("fix.wrong-reach"), "step", step.ID)
 	}
 	if !run.hinted(step, m.Hint) && !run.met {
-		h.problem(m.At, i18n.Text("fix.wrong-hint"), "line", step.Hints[m.Hint].At)
+		h.problem(m.LineNumber, i18n.Text("fix.wrong-hint"), "line", step.Hints[m.Hint].LineNumber)
 	}
 	return p.Replay()
 }
@@ -253,7 +253,7 @@ func (h *verifier) mistake(step *Step, m *Mistake, run *stepRun) error {
 func (h *verifier) solve(step *Step, run *stepRun) bool {
 	p := h.player
 	if err := p.ShowSolution(); err != nil {
-		h.take(err, step.At)
+		h.take(err, step.LineNumber)
 		return false
 	}
 	if run.failure.Failed() {
@@ -267,7 +267,7 @@ func (h *verifier) solve(step *Step, run *stepRun) bool {
 	for i, met := range run.conditions {
 		if !met {
 			c := step.Goal.Conditions[i]
-			h.problem(c.At, i18n.Text("fix.unreached"), "step", step.ID, "text", c.Text)
+			h.problem(c.LineNumber, i18n.Text("fix.unreached"), "step", step.ID, "text", c.Text)
 		}
 	}
 	return false
@@ -284,19 +284,19 @@ func (h *verifier) outcome(step *Step, run *stepRun, i int) {
 		h.loose += ticks
 	}
 	if q := step.Question; q != nil && !run.proved {
-		h.problem(q.Verify.At, i18n.Text("fix.unproved"), "step", step.ID, "text", q.Verify.Text)
+		h.problem(q.Verify.LineNumber, i18n.Text("fix.unproved"), "step", step.ID, "text", q.Verify.Text)
 	}
 	j := evaluator{p: p, w: s.PredicateState()}
 	for k, c := range p.program.steps[i].observe {
-		if !j.holds(c, step.Observe[k]) && j.err == nil {
-			h.problem(step.Observe[k].At, i18n.Text("fix.unseen"), "step", step.ID, "text", step.Observe[k].Text)
+		if !j.holds(c, step.Assertions[k]) && j.err == nil {
+			h.problem(step.Assertions[k].LineNumber, i18n.Text("fix.unseen"), "step", step.ID, "text", step.Assertions[k].Text)
 		}
 	}
 	if j.err != nil {
-		h.take(j.err, step.At)
+		h.take(j.err, step.LineNumber)
 	}
-	if par := step.Goal.Par; par > 0 && p.commands()-run.commands != par {
-		h.problem(step.Goal.At, i18n.Text("fix.par"), "step", step.ID, "n", p.commands()-run.commands, "of", par)
+	if par := step.Goal.MinCommands; par > 0 && p.commands()-run.commands != par {
+		h.problem(step.Goal.LineNumber, i18n.Text("fix.par"), "step", step.ID, "n", p.commands()-run.commands, "of", par)
 	}
 	h.invariants(step, i)
 }
@@ -309,16 +309,16 @@ func (h *verifier) invariants(step *Step, i int) {
 	if b := step.Violates; b != nil {
 		h.breaks = true
 		if !violated(h.player.Session(), b.Invariant) {
-			h.problem(b.At, i18n.Text("fix.stands"), "step", step.ID, "promise", b.Invariant)
+			h.problem(b.LineNumber, i18n.Text("fix.stands"), "step", step.ID, "promise", b.Invariant)
 		} else if b.Rule != "" && h.lesson.violatedWithRule(i, b) {
-			h.problem(b.At, i18n.Text("fix.guiltless"), "step", step.ID, "promise", b.Invariant, "rule", b.Rule)
+			h.problem(b.LineNumber, i18n.Text("fix.guiltless"), "step", step.ID, "promise", b.Invariant, "rule", b.Rule)
 		}
 	}
 	if h.breaks {
 		return
 	}
 	for _, v := range h.player.Session().Violations() {
-		h.problem(step.At, i18n.Text("fix.breaks"), "step", step.ID, "name", v.Name, "event", v.Event,
+		h.problem(step.LineNumber, i18n.Text("fix.breaks"), "step", step.ID, "name", v.Name, "event", v.Event,
 			"how", locale.Build(func(l i18n.Lang) string { return i18n.Violation(l, &v) }))
 	}
 }
@@ -332,14 +332,14 @@ func (h *verifier) again(step *Step, run *stepRun, start uint64) error {
 		return err
 	}
 	if p.Session().StateHash() != start {
-		h.problem(step.At, i18n.Text("fix.other-start"), "step", step.ID)
+		h.problem(step.LineNumber, i18n.Text("fix.other-start"), "step", step.ID)
 	}
 	if !h.solve(step, run) {
-		h.problem(step.At, i18n.Text("fix.other-way"), "step", step.ID)
+		h.problem(step.LineNumber, i18n.Text("fix.other-way"), "step", step.ID)
 		return nil
 	}
 	if p.Session().StateHash() != state || p.Session().EventHash() != events {
-		h.problem(step.At, i18n.Text("fix.other-end"), "step", step.ID)
+		h.problem(step.LineNumber, i18n.Text("fix.other-end"), "step", step.ID)
 	}
 	return nil
 }

@@ -63,10 +63,10 @@ func TestCourse(t *testing.T) {
 			if l.Title[i18n.English] == "" || l.Title[i18n.Chinese] == "" || l.End.Empty() {
 				t.Errorf("%s: want both languages and an end section", l.ID)
 			}
-			if l.Form == form || l.Form == "" {
+			if l.ExerciseType == form || l.ExerciseType == "" {
 				t.Errorf("%s: form %q repeats that of the previous lesson", l.ID, form)
 			}
-			form = l.Form
+			form = l.ExerciseType
 		}
 	}
 }

@@ -21,7 +21,8 @@ func violated(s *session.Session, name string) bool {
 func (l *Lesson) violatedWithRule(i int, b *ExpectedViolation) bool {
 	first, scene := l.sceneOf(i)
 	with := *scene
-	with.Off = slices.DeleteFunc(slices.Clone(scene.Off), func(rule string) bool { return rule == b.Rule })
+	with.DisabledRules = slices.DeleteFunc(slices.Clone(scene.DisabledRules),
+		func(rule string) bool { return rule == b.Rule })
 	with.Commands = nil
 	s, _, err := openScene(&with, session.Options{})
 	if err != nil {

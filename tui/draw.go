@@ -131,9 +131,10 @@ func (a *App) deviation(width int) string {
 	d := explain.DeviationFromEtcd(s.View())
 	if a.twin.active() {
 		left, right := a.session.View().Config, a.twin.run.Right().View().Config
-		d.Off = slices.DeleteFunc(d.Off, func(rule string) bool { return left.On(rule) || right.On(rule) })
+		d.DisabledRules = slices.DeleteFunc(d.DisabledRules,
+			func(rule string) bool { return left.On(rule) || right.On(rule) })
 	}
-	for n := len(d.Off); n > 1; n-- {
+	for n := len(d.DisabledRules); n > 1; n-- {
 		if text := i18n.Deviation(a.look.lang, d, n); frame.Width(text) <= width {
 			return text
 		}

@@ -135,7 +135,7 @@ func (x *executor) reject(line string, err error) {
 	a := x.app
 	a.notices.report(err)
 	if x.fromKey && a.twin.focused() != a.session {
-		a.notices.warn(i18n.RejectedOnSide(a.look.lang, line, false) + a.notices.text)
+		a.notices.warn(i18n.RejectedInRun(a.look.lang, line, false) + a.notices.text)
 	}
 }
 

@@ -73,7 +73,7 @@ func (e *explanation) followCause() error {
 	if err = clone.Seek(e.why.Cause); err == nil {
 		v := clone.View()
 		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true, Change: e.why.CauseChange}
-		e.explain(at, explain.AfterEvent(&at))
+		e.explain(at, explain.SituationAfterEvent(&at))
 		e.rewound, e.stall, e.checklist = true, nil, nil
 	}
 	return errors.Join(err, clone.Close())

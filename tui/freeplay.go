@@ -42,7 +42,7 @@ func startSandbox(a *App) error {
 func resumeFreePlay(a *App) error {
 	o, p := &a.opt, &freePlay{app: a}
 	if o.Buttons && slices.ContainsFunc(o.Session.View().Ops, lessons.IsSeat) { // client names are not saved in sessions
-		p.names = lessons.Guests(nil)
+		p.names = lessons.ClientNames(nil)
 	}
 	a.attach(o.Session, o.Title, p)
 	if o.Twin != nil {

@@ -37,7 +37,7 @@ func startLesson(a *App, lesson *lessons.Lesson, step string) (*lessonMode, erro
 	if err != nil {
 		return nil, err
 	}
-	if err := p.Resume(cmp.Or(step, a.menu.progress.Lessons[lesson.ID].At)); err != nil {
+	if err := p.Resume(cmp.Or(step, a.menu.progress.Lessons[lesson.ID].NextStep)); err != nil {
 		return nil, errors.Join(err, p.Close())
 	}
 	l := &lessonMode{app: a, player: p, next: a.menu.nextLesson(lesson)}
@@ -64,7 +64,7 @@ func (a *App) Lesson() (v lessons.PlayerView, ok bool) {
 }
 
 // usesGRPC reports whether the lesson serves the gRPC API for etcdctl in another terminal.
-func (l *lessonMode) usesGRPC() bool { return l.player.Lesson().Ports }
+func (l *lessonMode) usesGRPC() bool { return l.player.Lesson().UsesEtcdctl }
 
 // enterStep shows the current step. It switches to the step's session and view and starts its playback, if any.
 func (l *lessonMode) enterStep() {
@@ -75,7 +75,7 @@ func (l *lessonMode) enterStep() {
 		a.display.deselect()
 	}
 	v := l.player.View()
-	l.goalMet, a.clock.running = v.Met, false
+	l.goalMet, a.clock.running = v.GoalMet, false
 	if name := v.Screen(); l.hidesView(cue.ViewOf(name)) {
 		a.display.show(cue.Cluster)
 	} else {
@@ -102,13 +102,13 @@ func (l *lessonMode) showEffects() {
 // the text.
 func (l *lessonMode) reading() bool {
 	v := l.player.View()
-	return v.Waiting || v.Met || v.Finished || len(v.Choices) > 0
+	return v.Waiting || v.GoalMet || v.Finished || len(v.Choices) > 0
 }
 
 // runAfterMove runs the simulation for the length of one request timeout, so that the learner sees the effect of the
 // command just entered.
 func (l *lessonMode) runAfterMove() {
-	if v := l.player.View(); !v.Met && !v.Waiting && !v.Failure.Failed() && !v.Pause {
+	if v := l.player.View(); !v.GoalMet && !v.Waiting && !v.Failure.Failed() && !v.Pause {
 		s := l.app.session
 		l.app.clock.running, l.runEnd = true, s.Now()+s.Config().Timing.Request
 	}
@@ -131,9 +131,9 @@ func (l *lessonMode) beforeCommand(line string, call *command.Call) bool {
 }
 
 func (l *lessonMode) run(call *command.Call) (reply.Result, error) {
-	used := l.player.View().Used
+	used := l.player.View().CommandsUsed
 	result, err := l.player.Run(call)
-	l.app.session, l.counted = l.player.Session(), l.player.View().Used > used
+	l.app.session, l.counted = l.player.Session(), l.player.View().CommandsUsed > used
 	return result, err
 }
 
@@ -150,10 +150,10 @@ func (l *lessonMode) afterMove() {
 	a := l.app
 	a.notices.report(l.player.Check())
 	v := l.player.View()
-	if v.Waiting || v.Met && !l.goalMet {
+	if v.Waiting || v.GoalMet && !l.goalMet {
 		a.clock.running = false
 	}
-	l.goalMet = v.Met
+	l.goalMet = v.GoalMet
 	if a.clock.running && l.runEnd > 0 && a.session.Now() > l.runEnd {
 		a.clock.running, l.runEnd = false, 0
 		deadEnd, err := l.player.IsDeadEnd()
@@ -203,7 +203,7 @@ func (l *lessonMode) featured(all []session.Violation) session.Violation {
 	}
 	step := l.player.View()
 	for _, v := range all {
-		if repaired := step.Met && len(step.Choices) > 0 && v.Event <= step.Since; v.Name == step.Violates && !repaired {
+		if repaired := step.GoalMet && len(step.Choices) > 0 && v.Event <= step.Since; v.Name == step.Violates && !repaired {
 			return v
 		}
 	}
@@ -224,7 +224,7 @@ func (l *lessonMode) takeOver() {
 	}
 	s.MarkSaved() // the clone contains no unsaved work of the user
 	step := l.player.View()
-	mode := &freePlay{app: a, names: lessons.Guests(l.clientNames()), invariant: step.Violates}
+	mode := &freePlay{app: a, names: lessons.ClientNames(l.clientNames()), invariant: step.Violates}
 	a.attach(s, a.look.t("menu.sandbox-title"), mode)
 	a.display.show(step.Screen())
 	a.clock.running = true

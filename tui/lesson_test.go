@@ -188,7 +188,7 @@ func (r robot) play() {
 		r.follow(step, step.Solution)
 		r.skip()
 		r.look(step, "done")
-		if !r.m.lesson().player.View().Met {
+		if !r.m.lesson().player.View().GoalMet {
 			r.t.Fatalf("%s: the solution of %s does not reach its goal:\n%s", r.where, step.ID, r.text())
 		}
 		if r.m.lesson().usesGRPC() && len(r.m.notices.lines) > 0 { // the first enter closes etcdctl's output
@@ -311,7 +311,7 @@ func (r robot) follow(step *lessons.Step, lines []lessons.Line) {
 	}
 	for _, l := range lines {
 		r.skip()
-		if r.m.lesson().player.View().Met {
+		if r.m.lesson().player.View().GoalMet {
 			return // time ran on and met the goal
 		}
 		if option, picks := strings.CutPrefix(l.Text, "pick "); picks {
@@ -354,7 +354,7 @@ func TestTypedAnswerBeforeAChoice(t *testing.T) {
 		s.press("enter").pass(time.Second)
 		if v := s.m.lesson().player.View(); v.Waiting && s.text() != "" {
 			s.press("a")
-			if s.m.lesson().player.View().Chosen {
+			if s.m.lesson().player.View().CanUndoChoice {
 				t.Fatal("a letter chose something before the answer was typed")
 			}
 			return

@@ -21,7 +21,7 @@ var coveredLayers = map[string]view.Layers{
 func (l *lessonMode) decorate(in *screen.Input) {
 	a, v := l.app, l.player.View()
 	in.Side, in.NoHints, in.SingleView = l.drawPage, true, true
-	in.Finished, in.Since, in.Brief = (v.Met || v.Finished) && in.Paused, v.Since, len(v.Segments) > 0
+	in.Finished, in.Since, in.Brief = (v.GoalMet || v.Finished) && in.Paused, v.Since, len(v.Segments) > 0
 	in.Simple = in.Brief
 	for _, name := range v.Hidden {
 		in.Hidden |= coveredLayers[name]
@@ -40,9 +40,9 @@ func (l *lessonMode) decorate(in *screen.Input) {
 	case player.Playing():
 	case v.Waiting:
 		prompt(a.look.t("screen.your-bet"), v.Question.Text.In(in.Lang))
-	case len(v.Choices) > 0 && !v.Chosen && !v.Met:
+	case len(v.Choices) > 0 && !v.CanUndoChoice && !v.GoalMet:
 		prompt(a.look.t("screen.your-move"), a.look.t("screen.choose"))
-	case v.ShellLine != "" && v.Used == 0:
+	case v.ShellLine != "" && v.CommandsUsed == 0:
 		prompt(a.look.t("screen.your-move"), a.look.t("screen.waits-for-line"))
 	}
 }

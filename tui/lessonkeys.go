@@ -53,7 +53,7 @@ func (l *lessonMode) interceptKey(key string) bool {
 
 func (l *lessonMode) keyBar() []string {
 	names := []string{"continue", "take-over", "answer"}
-	if l.player.View().Chosen {
+	if l.player.View().CanUndoChoice {
 		names = append(names, "undo")
 	}
 	names = append(names, "hint", "show-me")
@@ -72,7 +72,7 @@ func (l *lessonMode) blocksTime() string {
 	switch v := l.player.View(); {
 	case !l.reading() || v.Waiting:
 		return ""
-	case len(v.Choices) > 0 && !v.Met:
+	case len(v.Choices) > 0 && !v.GoalMet:
 		return l.app.look.t("lesson-page.you-decide", "last", lessonActions{l}.lastLetter())
 	}
 	return l.app.look.t("lesson-page.enter-goes-on")
@@ -80,7 +80,7 @@ func (l *lessonMode) blocksTime() string {
 
 func (k lessonActions) nextStep() {
 	a, v := k.app, k.player.View()
-	over := v.Finished || v.Met && v.Kind == lessons.KindDemo
+	over := v.Finished || v.GoalMet && v.Kind == lessons.KindDemo
 	switch {
 	case v.AwaitsText():
 		a.prompt.askAnswer(k.answer)
@@ -111,7 +111,7 @@ func (k lessonActions) previousStep() {
 func (k lessonActions) showExplained() {
 	a := k.app
 	var paragraphs []string
-	for _, text := range k.player.Explained() {
+	for _, text := range k.player.Explanations() {
 		paragraphs = append(paragraphs, text.In(a.look.lang))
 	}
 	if len(paragraphs) == 0 {
@@ -189,12 +189,12 @@ func (k lessonActions) predictionFirst() bool { return k.usesGRPC() && k.player.
 // the learner has already sent etcdctl requests, which undo cannot revert.
 func (k lessonActions) needsReplay() bool {
 	v := k.player.View()
-	return v.Failure.Failed() || v.ShellLine != "" && v.Used > 0
+	return v.Failure.Failed() || v.ShellLine != "" && v.CommandsUsed > 0
 }
 
 func (k lessonActions) cannotContinue() string {
 	switch v := k.player.View(); {
-	case v.AwaitsText(), v.Finished, v.Met:
+	case v.AwaitsText(), v.Finished, v.GoalMet:
 		return ""
 	case v.Waiting:
 		return k.app.look.t("lesson-page.answer-first")
@@ -205,7 +205,7 @@ func (k lessonActions) cannotContinue() string {
 }
 
 func (k lessonActions) noOptions() string {
-	if v := k.player.View(); v.Waiting && !v.AwaitsText() || !v.Waiting && len(v.Choices) > 0 && !v.Met {
+	if v := k.player.View(); v.Waiting && !v.AwaitsText() || !v.Waiting && len(v.Choices) > 0 && !v.GoalMet {
 		return ""
 	}
 	return k.app.look.t("lesson-page.nothing-to-choose")
@@ -228,7 +228,7 @@ func (k lessonActions) messageSelected() string {
 }
 
 func (k lessonActions) stepDone() string {
-	if v := k.player.View(); v.Met || v.Finished {
+	if v := k.player.View(); v.GoalMet || v.Finished {
 		return k.app.look.t("lesson-page.step-done")
 	}
 	return ""

@@ -17,7 +17,7 @@ func TestOutcomeFitsOneRow(t *testing.T) {
 		all := []string{i18n.Text("notice.cluster-is-yours")[l], i18n.Text("notice.broken-is-yours")[l]}
 		for _, fate := range i18n.Keys("outcome.*") {
 			o := explain.Outcome{Situation: m, Result: explain.OutcomeKind(fate)}
-			all = append(all, lessons.Guests(nil).Outcome(l, &o, true), i18n.Names(nil).Outcome(l, &o, false))
+			all = append(all, lessons.ClientNames(nil).Outcome(l, &o, true), i18n.Names(nil).Outcome(l, &o, false))
 		}
 		for _, text := range all {
 			if w := frame.Width(text); w > room {

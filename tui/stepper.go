@@ -84,7 +84,7 @@ type headline struct {
 func (s stepper) headline() headline {
 	instant := s.app.display.input().Instant
 	instant.Paused = true
-	now := explain.AfterEvent(&instant)
+	now := explain.SituationAfterEvent(&instant)
 	return headline{now.Kind, now.Member, now.Value}
 }
 

@@ -117,11 +117,11 @@ func (t *twinController) afterMove() {
 	}
 	if c, err := t.run.Rejected(); err != nil && c != t.rejected {
 		t.rejected = c
-		a.notices.warn(i18n.RejectedOnSide(a.look.lang, c.Text, true) + i18n.Error(a.look.lang, err))
+		a.notices.warn(i18n.RejectedInRun(a.look.lang, c.Text, true) + i18n.Error(a.look.lang, err))
 	}
 	lostBefore := t.comparison.Lost.Kind != explain.Nothing
 	if t.comparison = t.run.Compare(); t.comparison.Lost.Kind != explain.Nothing && !lostBefore {
-		a.clock.running, t.rightFocused = false, t.comparison.LostInSecond
+		a.clock.running, t.rightFocused = false, t.comparison.LostInSecondRun
 	}
 }
 

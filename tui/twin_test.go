@@ -23,10 +23,10 @@ func TestTwinsTellWhatIsLost(t *testing.T) {
 			}
 			s.m.notices.clear()
 			c := &s.m.twin.comparison
-			if !c.LostInSecond || !s.m.twin.rightFocused {
+			if !c.LostInSecondRun || !s.m.twin.rightFocused {
 				t.Fatalf("the right run has not lost the write:\n%s", s.text())
 			}
-			s.reads(i18n.LostOnSide(lang, &c.Lost, true), i18n.Divergence(lang, c))
+			s.reads(i18n.LostInRun(lang, &c.Lost, true), i18n.Divergence(lang, c))
 			if size[0] == 120 && lang == i18n.English {
 				golden(t, "twin", s.text())
 			}

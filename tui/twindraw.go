@@ -55,7 +55,7 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 	case a.driver.captioned():
 		write(colors.Strong, a.driver.caption())
 	case c.Lost.Kind != explain.Nothing:
-		write(colors.Fault.Solid, i18n.LostOnSide(a.look.lang, &c.Lost, c.LostInSecond))
+		write(colors.Fault.Solid, i18n.LostInRun(a.look.lang, &c.Lost, c.LostInSecondRun))
 		write(colors.Dim, divergence)
 	case c.Divergence.Kind != explain.Nothing:
 		write(colors.Strong, divergence)

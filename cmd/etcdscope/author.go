@@ -51,7 +51,7 @@ func (a *app) lessonVerify() *cobra.Command {
 			}
 			_, err = fmt.Fprint(c.OutOrStdout(), frame.SafeLines(report.In(a.outputLang())))
 			if !report.OK() {
-				err = failure{errors.New(i18n.Problems(a.outputLang(), len(report.Problems)))}
+				err = failure{errors.New(i18n.ProblemCount(a.outputLang(), len(report.Problems)))}
 			}
 			return err
 		},
@@ -73,7 +73,7 @@ func (a *app) watchAndVerify(c *cobra.Command, names []string) error {
 			if err != nil {
 				return err
 			}
-			text := frame.SafeLines(report.In(a.outputLang())) + i18n.Problems(a.outputLang(), len(report.Problems))
+			text := frame.SafeLines(report.In(a.outputLang())) + i18n.ProblemCount(a.outputLang(), len(report.Problems))
 			if _, err := fmt.Fprintln(c.OutOrStdout(), text+"\n"); err != nil {
 				return err
 			}

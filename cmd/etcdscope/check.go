@@ -101,7 +101,7 @@ func (k *checkCmd) parseFlags() (err error) {
 	if k.Profile, err = fuzz.ParseProfile(k.faults); err != nil {
 		return fmt.Errorf("--faults: %w", errdefs.UnknownName(errdefs.Profile, k.faults, fuzz.ProfileNames()))
 	}
-	k.Off, err = rulesOff(nil, k.rules)
+	k.DisabledRules, err = rulesOff(nil, k.rules)
 	return err
 }
 

@@ -27,7 +27,7 @@ func demoToTalk(l *lessons.Lesson) (*talk.Talk, error) {
 		lines = append(lines, fmt.Sprintf("mark shot-%d", i+1))
 	}
 	base := config.Config{Nodes: l.Scene.Nodes}
-	t, err := talk.ReadFor(base, l.ID, strings.Join(append(lines, "mark answer"), "\n"))
+	t, err := talk.ReadWithConfig(base, l.ID, strings.Join(append(lines, "mark answer"), "\n"))
 	if err != nil {
 		return nil, err
 	}

@@ -23,13 +23,13 @@ func TestDemoToTalk(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, title := range read.Scenes {
-			for line := range title.Play() {
+			for line := range title.ExpandedLines() {
 				if _, err := s.Exec(line.Text); err != nil {
 					t.Errorf("%s: %s: %v", name, line.Text, err)
 				}
 			}
 		}
-		for _, l := range l.Steps[0].Observe {
+		for _, l := range l.Steps[0].Assertions {
 			p, err := command.CompilePredicate(l.Text)
 			if err != nil {
 				t.Fatal(err)

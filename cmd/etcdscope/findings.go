@@ -86,7 +86,7 @@ func (f *findings) print(lines []string) { _, _ = fmt.Fprintln(f.out, strings.Jo
 // report prints a summary and then the counterexamples. It returns a failure if any invariant was violated.
 func (f *findings) report(all bool) error {
 	_, _ = fmt.Fprint(f.progress, "\r\x1b[K")
-	runs := i18n.Runs(f.lang, f.runs)
+	runs := i18n.RunCount(f.lang, f.runs)
 	if len(f.violated) == 0 {
 		f.printMessage("", i18n.Text("check.clean"), "runs", runs)
 		return nil
@@ -115,7 +115,7 @@ func (f *findings) summary() {
 	table := [][]string{{i18n.Text("check.promise")[l], i18n.Text("check.runs")[l], i18n.Text("check.shortest")[l]}}
 	for _, p := range f.violated {
 		seed := i18n.Text("check.seed").In(l, "seed", i18n.Number(p.failures[0].Counterexample.Config.Seed))
-		table = append(table, []string{p.name, i18n.Runs(l, p.runs), seed})
+		table = append(table, []string{p.name, i18n.RunCount(l, p.runs), seed})
 	}
 	f.print(append([]string{""}, frame.Columns(table)...))
 }
@@ -124,7 +124,7 @@ func (f *findings) summary() {
 func (f *findings) printCounterexamples(p *violatedInvariant, all bool) {
 	words := i18n.Text("check.first")
 	for i := range p.failures {
-		f.printMessage("\n# ", words, "promise", p.name, "runs", i18n.Runs(f.lang, p.runs), "n", i18n.Number(i+1))
+		f.printMessage("\n# ", words, "promise", p.name, "runs", i18n.RunCount(f.lang, p.runs), "n", i18n.Number(i+1))
 		_, _ = fmt.Fprint(f.out, frame.SafeLines(search.Script(f.lang, &p.failures[i])))
 		words = i18n.Text("check.other")
 		if !all {

@@ -69,7 +69,7 @@ func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	t, err := talk.ReadFor(c, name, text)
+	t, err := talk.ReadWithConfig(c, name, text)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -182,7 +182,7 @@ func (w *setup) execScript(
 	defer w.app.setProgress(lines, lines)
 	for line := range strings.SplitSeq(t.Text, "\n") {
 		w.app.setProgress(uint64(n), lines)
-		if n++; n < t.Body {
+		if n++; n < t.BodyLine {
 			continue
 		}
 		err := w.execLine(s, strings.TrimSuffix(line, "\r"), reply)

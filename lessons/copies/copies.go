@@ -29,7 +29,7 @@ type Model struct {
 	Primary  int // number of the primary replica, from 1
 	Replicas []Replica
 	Latest   int // number of the latest write that can still be replicated
-	Done     int // number of the latest acknowledged write that has not been lost
+	Acked    int // number of the latest acknowledged write that has not been lost
 	MaxAcked int // latest write ever acknowledged; it is lost if greater than Acked
 	last     int
 	inFlight []message
@@ -119,10 +119,10 @@ func (w *Model) settle() bool {
 		}
 	}
 	need := [NumKinds]int{One: 1, Async: 1, Semi: min(2, len(w.Replicas)), Full: len(w.Replicas), Quorum: w.W}[w.Kind]
-	if w.Done >= w.Latest || have < need {
+	if w.Acked >= w.Latest || have < need {
 		return false
 	}
-	w.Done, w.MaxAcked = w.Latest, w.Latest
+	w.Acked, w.MaxAcked = w.Latest, w.Latest
 	return true
 }
 
@@ -144,7 +144,7 @@ func (w *Model) Step() Event {
 		}
 		return Event{Arrived, m.to, m.write}
 	}
-	if w.Done < w.Latest {
+	if w.Acked < w.Latest {
 		return Event{Code: Blocked, Write: w.Latest}
 	}
 	return Event{Code: Idle}
@@ -158,8 +158,8 @@ func (w *Model) replace() Event {
 	}
 	w.Primary = next
 	has := w.copy(next).Version
-	done := w.Done
-	w.Latest, w.Done = has, min(done, has)
+	done := w.Acked
+	w.Latest, w.Acked = has, min(done, has)
 	for i := range w.Replicas {
 		w.follow(i + 1)
 	}
@@ -214,7 +214,7 @@ func (w *Model) Read() Event {
 	if len(has) < need {
 		return Event{Code: Rejected}
 	}
-	if got := has[need-1]; got < w.Done {
+	if got := has[need-1]; got < w.Acked {
 		return Event{Code: StaleRead, Write: got}
 	}
 	return Event{Code: FreshRead, Write: has[need-1]}

@@ -71,8 +71,8 @@ func IsNotable(e *event.Event) bool {
 	})
 }
 
-// AfterEvent returns the situation produced by the event at s.Pos.
-func AfterEvent(s *Instant) Situation {
+// SituationAfterEvent returns the situation produced by the event at s.Pos.
+func SituationAfterEvent(s *Instant) Situation {
 	var r Reader
 	still := *s
 	still.Paused, still.Violation = true, invariant.Violation{}

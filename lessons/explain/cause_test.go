@@ -47,7 +47,7 @@ func TestBlameOfOneChange(t *testing.T) {
 		}
 		then := forged(s, &unplug)
 		then.Change = why.CauseChange
-		if m := explain.AfterEvent(then); m.Kind != want || m.Event != unplug.ID {
+		if m := explain.SituationAfterEvent(then); m.Kind != want || m.Event != unplug.ID {
 			t.Errorf("%v of event %d is to blame, want %v", m.Kind, m.Event, want)
 		}
 		if err := s.Seek(present); err != nil {

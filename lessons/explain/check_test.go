@@ -83,8 +83,8 @@ func (w *oracle) check(m *explain.Situation, seats *explain.Tally) string {
 			return why
 		}
 	}
-	for i := range seats.N {
-		if why := w.checkRow(m, &seats.Rows[i], seats.N); why != "" {
+	for i := range seats.NumRows {
+		if why := w.checkRow(m, &seats.Rows[i], seats.NumRows); why != "" {
 			return why
 		}
 	}
@@ -92,7 +92,7 @@ func (w *oracle) check(m *explain.Situation, seats *explain.Tally) string {
 }
 
 // checkRow checks that no member appears twice in a row and that its quorum is correct.
-func (w *oracle) checkRow(m *explain.Situation, row *explain.Row, rows int) string {
+func (w *oracle) checkRow(m *explain.Situation, row *explain.TallyRow, rows int) string {
 	taken := slices.Concat(row.Granted.All(), row.InFlight.All(), row.Opposed.All())
 	slices.Sort(taken)
 	switch {
@@ -114,7 +114,7 @@ func (w *oracle) checkRow(m *explain.Situation, row *explain.Row, rows int) stri
 }
 
 // checkVotes checks that each vote in a tally was counted, in that order, or is in flight.
-func (w *oracle) checkVotes(m *explain.Situation, row *explain.Row, rows int) string {
+func (w *oracle) checkVotes(m *explain.Situation, row *explain.TallyRow, rows int) string {
 	b := ballot{m.Member, m.Term, m.Kind == explain.PreVote}
 	at := 0
 	for _, v := range w.votes[b] {
@@ -144,7 +144,7 @@ func (w *oracle) checkVotes(m *explain.Situation, row *explain.Row, rows int) st
 }
 
 // checkCopies checks that each member in a tally has the entry on disk.
-func (w *oracle) checkCopies(m *explain.Situation, row *explain.Row) string {
+func (w *oracle) checkCopies(m *explain.Situation, row *explain.TallyRow) string {
 	for _, id := range slices.Concat(row.Granted.All(), row.InFlight.All()) {
 		if !w.keeps(id, m.Index, m.Term) {
 			return fmt.Sprintf("the disk of n%d does not have the entry", id)

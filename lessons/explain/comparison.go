@@ -238,12 +238,12 @@ func (d *Milestones) noteResponse(e *event.Event) {
 
 // Divergence is a milestone that occurred in only one of two runs.
 type Divergence struct {
-	Kind     Kind // Nothing if the runs have not diverged
-	Member   raft.ID
-	Value    Value
-	At       clock.Time
-	InSecond bool    // whether the milestone occurred in the second run rather than the first
-	Peer     raft.ID // for Elected, the other run's leader at that time
+	Kind        Kind // Nothing if the runs have not diverged
+	Member      raft.ID
+	Value       Value
+	At          clock.Time
+	InSecondRun bool    // whether the milestone occurred in the second run rather than the first
+	Peer        raft.ID // for Elected, the other run's leader at that time
 }
 
 // FindDivergence returns the first point at which two runs diverge, as far as is known at time now. Milestones that
@@ -251,7 +251,7 @@ type Divergence struct {
 func FindDivergence(left, right *Milestones, now, tolerance clock.Time) Divergence {
 	p := left.without(right, now, tolerance)
 	if q := right.without(left, now, tolerance); p.Kind == Nothing || q.Kind != Nothing && q.At < p.At {
-		p, p.InSecond = q, q.Kind != Nothing
+		p, p.InSecondRun = q, q.Kind != Nothing
 	}
 	return p
 }
@@ -295,9 +295,9 @@ func (d *Milestones) leader(n int, by clock.Time) raft.ID {
 
 // Comparison describes two runs at the same simulated time. Index 0 is the left run and index 1 the right.
 type Comparison struct {
-	Situations   [2]Situation
-	Violated     [2]string // name of the violated invariant, or ""
-	Divergence   Divergence
-	Lost         Situation // a write acknowledged in both runs and lost in one; zero if none
-	LostInSecond bool      // whether Lost was lost in the right run rather than the left
+	Situations      [2]Situation
+	Violated        [2]string // name of the violated invariant, or ""
+	Divergence      Divergence
+	Lost            Situation // a write acknowledged in both runs and lost in one; zero if none
+	LostInSecondRun bool      // whether Lost was lost in the right run rather than the left
 }

@@ -7,13 +7,13 @@ import (
 
 // Deviation lists the settings that can make a run behave differently from etcd.
 type Deviation struct {
-	Off          []string // rules that are disabled here but enabled in etcd
-	ShortTimeout bool     // whether the election timeout may depose a slow leader that etcd's default would keep
+	DisabledRules []string // rules that are disabled here but enabled in etcd
+	ShortTimeout  bool     // whether the election timeout may depose a slow leader that etcd's default would keep
 }
 
 // DeviationFromEtcd returns the deviations that apply to v.
 func DeviationFromEtcd(v *state.View) Deviation {
-	u := Deviation{Off: v.Config.DisabledEtcdRules()}
+	u := Deviation{DisabledRules: v.Config.DisabledEtcdRules()}
 	if v.Config.HasShortElectionTimeout() {
 		for _, m := range v.Members {
 			u.ShortTimeout = u.ShortTimeout || m.IsLeader() && heartbeatsDelayed(v, m)

@@ -37,7 +37,7 @@ func TestDeviationFromEtcd(t *testing.T) {
 				t.Fatalf("%s: %v", line, err)
 			}
 		}
-		if u := explain.DeviationFromEtcd(s.View()); !slices.Equal(u.Off, c.off) || u.ShortTimeout != c.hasty {
+		if u := explain.DeviationFromEtcd(s.View()); !slices.Equal(u.DisabledRules, c.off) || u.ShortTimeout != c.hasty {
 			t.Errorf("%s, %s: %+v", c.profile, c.line, u)
 		}
 		if err := s.Close(); err != nil {

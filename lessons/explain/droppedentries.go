@@ -83,7 +83,7 @@ func (r *Reader) Replicas(m *Situation) Tally {
 	for _, o := range g.View.Members {
 		order = append(order, o.ID)
 	}
-	return g.rows(g.Conf, order, func(row *Row, id raft.ID) {
+	return g.rows(g.Conf, order, func(row *TallyRow, id raft.ID) {
 		o := g.Member(id)
 		if o == nil || !o.Up && len(o.Disk.Files) == 0 { // the member's log was deleted
 			return

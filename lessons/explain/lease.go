@@ -10,7 +10,7 @@ import (
 
 // EntryEffect returns the effect of a log entry on the keys: a client's write, or the deletion of a key whose lease the
 // entry revokes.
-func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
+func (r *Reader) EntryEffect(v *state.View, log *raft.View, e *raft.Entry) Value {
 	if value := r.WriteOf(v, e); !value.IsZero() {
 		return value
 	}

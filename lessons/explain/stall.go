@@ -12,8 +12,8 @@ import (
 
 // Stall describes why one request has not received a response.
 type Stall struct {
-	Reason      StallReason
-	Via, Member raft.ID // the member that received the request, and the member it waits for
+	Reason           StallReason
+	Endpoint, Member raft.ID // the member that received the request, and the member it waits for
 }
 
 // StallReason classifies a Stall. Its value is part of a message catalog key. It is "" if no reason is evident.
@@ -21,11 +21,11 @@ type StallReason string
 
 // The reasons for a stall. "Member" in a name is the member that received the request, Stall.Endpoint.
 const (
-	ViaPaused                StallReason = "paused"
-	ViaStarting              StallReason = "starts"
-	ViaDefragmenting         StallReason = "defrags"
-	ViaWithoutQuorum         StallReason = "alone" // no leader, and too few peers to elect one
-	ViaWithoutLeader         StallReason = "unled"
+	MemberPaused             StallReason = "paused"
+	MemberStarting           StallReason = "starts"
+	MemberDefragmenting      StallReason = "defrags"
+	NoLeaderElectable        StallReason = "alone" // no leader, and too few peers to elect one
+	NoLeaderKnown            StallReason = "unled"
 	ForwardedToDown          StallReason = "passed-to-down"
 	ForwardedAcrossPartition StallReason = "passed-into-cut"
 	LeaderDown               StallReason = "leader-down"
@@ -40,22 +40,22 @@ const (
 // StallOf returns what an external client's call to the member via is waiting for.
 func StallOf(at *Instant, via raft.ID, call api.RPC) Stall {
 	v := at.View
-	g, s := ConnectivityOf(v), Stall{Via: via}
+	g, s := ConnectivityOf(v), Stall{Endpoint: via}
 	m := g.Member(via)
 	i := slices.IndexFunc(v.Ops, func(o *api.Op) bool { return o.Caller.RPC == call && o.State == api.OpPending })
 	switch {
 	case m == nil || !m.Up || g.Conf == nil:
 	case m.Paused:
-		s.Reason = ViaPaused
+		s.Reason = MemberPaused
 	case i < 0:
 	case m.Defrag.Total > 0:
-		s.Reason = ViaDefragmenting
+		s.Reason = MemberDefragmenting
 	case m.Raft.Lead == raft.None && !g.HasQuorum(via):
-		s.Reason = ViaWithoutQuorum
+		s.Reason = NoLeaderElectable
 	case m.Raft.Lead == raft.None:
-		s.Reason = ViaWithoutLeader
+		s.Reason = NoLeaderKnown
 	case !m.Serving:
-		s.Reason = ViaStarting
+		s.Reason = MemberStarting
 	default:
 		s.Reason, s.Member = g.stallAtLeader(m, v.Ops[i])
 	}

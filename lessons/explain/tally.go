@@ -12,12 +12,12 @@ import (
 // Tally lists the voters that have granted a vote, acknowledged an entry or confirmed a ReadIndex round. A joint
 // configuration has two rows, each of which needs its own quorum.
 type Tally struct {
-	Rows [2]Row
-	N    int // number of rows in use; 0 if the situation involves no quorum
+	Rows    [2]TallyRow
+	NumRows int // number of rows in use; 0 if the situation involves no quorum
 }
 
-// Row is the tally for one set of voters.
-type Row struct {
+// TallyRow is the tally for one set of voters.
+type TallyRow struct {
 	Voters, Quorum int
 	Granted        Members // voters whose response has been counted, in order of arrival
 	InFlight       Members // voters whose positive response has not arrived yet
@@ -38,13 +38,13 @@ func (r *Reader) Tally(s *Instant, m *Situation) Tally {
 }
 
 // rows builds a tally for conf by calling pick for each voter in the given order.
-func (g *Connectivity) rows(conf *raft.ConfState, order []raft.ID, pick func(row *Row, id raft.ID)) Tally {
-	out := Tally{N: 1}
+func (g *Connectivity) rows(conf *raft.ConfState, order []raft.ID, pick func(row *TallyRow, id raft.ID)) Tally {
+	out := Tally{NumRows: 1}
 	halves := [2][]raft.ID{conf.Voters, conf.VotersOutgoing}
 	if len(halves[1]) > 0 {
-		out.N = 2
+		out.NumRows = 2
 	}
-	for i := range out.N {
+	for i := range out.NumRows {
 		row := &out.Rows[i]
 		row.Voters, row.Quorum = len(halves[i]), g.quorumOf(len(halves[i]))
 		for _, id := range order {
@@ -67,7 +67,7 @@ func (r *Reader) voteTally(m *Situation) Tally {
 	for _, o := range g.View.Members {
 		order = append(order, o.ID)
 	}
-	return g.rows(g.confOf(m), order, func(row *Row, id raft.ID) {
+	return g.rows(g.confOf(m), order, func(row *TallyRow, id raft.ID) {
 		o := g.Member(id)
 		i := slices.IndexFunc(c.Raft.Votes, func(v raft.Vote) bool { return v.ID == id })
 		switch {
@@ -118,7 +118,7 @@ func (r *Reader) replicaTally(s *Instant, m *Situation) Tally {
 	if leader == nil {
 		return Tally{}
 	}
-	return g.rows(&leader.Raft.Conf, r.arrivals(s, leader, m.Index), func(row *Row, id raft.ID) {
+	return g.rows(&leader.Raft.Conf, r.arrivals(s, leader, m.Index), func(row *TallyRow, id raft.ID) {
 		i := slices.IndexFunc(leader.Raft.Progress, func(p raft.Progress) bool { return p.ID == id })
 		if i >= 0 && leader.Raft.Progress[i].Match >= m.Index {
 			row.Granted.add(id)
@@ -165,5 +165,5 @@ func (r *Reader) readTally() Tally {
 			order = append(order, p.ID)
 		}
 	}
-	return r.conn.rows(r.conn.Conf, order, func(row *Row, id raft.ID) { row.Granted.add(id) })
+	return r.conn.rows(r.conn.Conf, order, func(row *TallyRow, id raft.ID) { row.Granted.add(id) })
 }

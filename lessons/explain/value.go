@@ -22,7 +22,7 @@ type Value struct {
 	Deleted                    bool // whether the write deletes the key
 	Range                      bool // whether Key is the start of a range
 	NotFound                   bool // whether a read found no such key
-	More                       int  // number of further writes in the same transaction branch
+	OtherWrites                int  // number of further writes in the same transaction branch
 	Conditional, FailureBranch bool // whether the write is conditional, and whether it is in the failure branch
 }
 
@@ -121,7 +121,7 @@ func contentOf(e *raft.Entry) content {
 }
 
 // firstWrite returns the first write in the first branch of a transaction that has one. It counts the other writes of
-// that branch in More.
+// that branch in OtherWrites.
 func firstWrite[O any](depends bool, success, failure []O, read func(O) content) content {
 	for i, ops := range [][]O{success, failure} {
 		var first content
@@ -131,7 +131,7 @@ func firstWrite[O any](depends bool, success, failure []O, read func(O) content)
 			case first.IsZero():
 				first = c
 			default:
-				first.More++
+				first.OtherWrites++
 			}
 		}
 		if !first.IsZero() {

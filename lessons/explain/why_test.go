@@ -130,7 +130,7 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 		}
 		now = scene(s)
 		now.Change = a.CauseChange
-		m = explain.AfterEvent(now)
+		m = explain.SituationAfterEvent(now)
 	}
 	if err := s.Seek(present); err != nil {
 		t.Fatal(err)

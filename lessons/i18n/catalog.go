@@ -158,7 +158,7 @@ type enum interface {
 
 // EnumTexts returns one message for each value of an enumeration, from 0 to count-1. The key of a message is pattern
 // with the star replaced by the value's name. Values without a message get an empty String.
-func Each[K enum](pattern string, count K) []String {
+func EnumTexts[K enum](pattern string, count K) []String {
 	prefix, suffix, _ := strings.Cut(pattern, "*")
 	found := make([]String, count)
 	for value := range count {

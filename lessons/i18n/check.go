@@ -8,8 +8,8 @@ import (
 	"etcdscope/cluster/locale"
 )
 
-// Runs returns a count of runs, such as "3 runs".
-func Runs(l Lang, n int) string { return Text("count.runs").In(l, "n", Number(n)) }
+// RunCount returns a count of runs, such as "3 runs".
+func RunCount(l Lang, n int) string { return Text("count.runs").In(l, "n", Number(n)) }
 
 // ViolationCount returns a count of violated invariants, such as "2 invariants".
 func ViolationCount(l Lang, n int) string { return Text("count.promises").In(l, "n", Number(n)) }
@@ -27,8 +27,8 @@ func Exemption(l Lang, code string) (fault, why string) {
 	return exemptFaults[code][l], exemptionReasons[code][l]
 }
 
-// Problems returns a count of problems, such as "1 problem".
-func Problems(l Lang, n int) string { return Text("count.problems").In(l, "n", Number(n)) }
+// ProblemCount returns a count of problems, such as "1 problem".
+func ProblemCount(l Lang, n int) string { return Text("count.problems").In(l, "n", Number(n)) }
 
 // metrics names what package fuzz measures with and without a rule. timeMetrics lists those that are durations.
 var (

@@ -20,7 +20,7 @@ type conditionText struct{ holds, fails String }
 
 // loadConditions returns the texts of all conditions of an enumeration.
 func loadConditions[K enum](pattern string, values K) []conditionText {
-	holds, fails := Each(pattern, values), Each(pattern+".not", values)
+	holds, fails := EnumTexts(pattern, values), EnumTexts(pattern+".not", values)
 	all := make([]conditionText, values)
 	for i := range all {
 		all[i] = conditionText{holds[i], fails[i]}

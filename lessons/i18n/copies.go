@@ -8,12 +8,12 @@ import (
 
 // The name of each replication scheme, its rule, and an experiment to try.
 var (
-	copyNames = Each("copies-kind.*", copies.NumKinds)
-	copyRules = Each("copies-kind.*.rule", copies.NumKinds)
-	copyTries = Each("copies-kind.*.try", copies.NumKinds)
+	copyNames = EnumTexts("copies-kind.*", copies.NumKinds)
+	copyRules = EnumTexts("copies-kind.*.rule", copies.NumKinds)
+	copyTries = EnumTexts("copies-kind.*.try", copies.NumKinds)
 )
 
-var copyNews = Each("copies-news.*", copies.NumCodes)
+var copyNews = EnumTexts("copies-news.*", copies.NumCodes)
 
 // guests holds the values that successive writes store in the naive replication demo: the names of people who book a
 // seat. The first is the initial value.
@@ -21,7 +21,7 @@ var guests = [...]string{"free", "ana", "ben", "eva", "tom", "zoe"}
 
 // ReplicationValue returns the value that the given write of the naive replication model stores. Write 0 is the initial
 // value.
-func Guest(write int) string {
+func ReplicationValue(write int) string {
 	if write == 0 {
 		return guests[0]
 	}
@@ -36,7 +36,7 @@ func ReplicationScheme(l Lang, w *copies.Model) (name, rule, try string) {
 
 // ReplicationEvent describes an event in the model.
 func ReplicationEvent(l Lang, n copies.Event) string {
-	who := Guest(n.Write)
+	who := ReplicationValue(n.Write)
 	return copyNews[n.Code].In(l, "n", Number(n.Replica), "who", who, "name", strings.ToUpper(who[:1])+who[1:])
 }
 

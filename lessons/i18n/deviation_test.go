@@ -16,7 +16,7 @@ func TestEveryDeviationHasText(t *testing.T) {
 	c := config.Config{Flags: config.Flags{LeaseCheckpoint: true}}
 	for _, r := range config.Rules() {
 		c.Off = []string{r.Name}
-		u := explain.Deviation{Off: c.DisabledEtcdRules()}
+		u := explain.Deviation{DisabledRules: c.DisabledEtcdRules()}
 		en, zh := Deviation(English, u, 1), Deviation(Chinese, u, 1)
 		if !c.EnabledInEtcd(r.Name) {
 			if en != "" || zh != "" {
@@ -40,7 +40,7 @@ func TestEveryDeviationHasText(t *testing.T) {
 }
 
 func TestDeviationOfSeveralRules(t *testing.T) {
-	paper, timers := explain.Deviation{Off: config.RulesNotInPaper}, Text("deviation-more.timers")
+	paper, timers := explain.Deviation{DisabledRules: config.RulesNotInPaper}, Text("deviation-more.timers")
 	for _, c := range []struct {
 		u      explain.Deviation
 		most   int
@@ -51,7 +51,7 @@ func TestDeviationOfSeveralRules(t *testing.T) {
 			"关掉了 etcd 的规则：失去 quorum 的 Leader 退位；还有 4 条。",
 		},
 		{
-			explain.Deviation{Off: []string{"fsync", "prevote"}, ShortTimeout: true},
+			explain.Deviation{DisabledRules: []string{"fsync", "prevote"}, ShortTimeout: true},
 			2,
 			`Rules of etcd are off: "members wait for fsync", "elections start with PreVote".`,
 			"关掉了 etcd 的规则：节点等待 fsync 完成；选举前先做 PreVote。",

@@ -205,7 +205,7 @@ func leaseName(l Lang, id lease.ID) string {
 	return Text("word.lease")[l] + fmt.Sprintf("%016x", uint64(id))
 }
 
-var notes = Each[event.NoteCode]("note.*", event.NumNoteCodes)
+var notes = EnumTexts[event.NoteCode]("note.*", event.NumNoteCodes)
 
 // Note describes a side effect of an event. It returns "" for the zero Note.
 func Note(l Lang, n event.Note) string {

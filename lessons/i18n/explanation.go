@@ -16,12 +16,12 @@ type EvidenceLine struct {
 	Span explain.Span // interval of the request that the line is about, or zero
 }
 
-var reasons = Each("reason.*", explain.NumReasons)
+var reasons = EnumTexts("reason.*", explain.NumReasons)
 
 // groupReasons holds the plural texts of the reasons, used when one command affected several members.
-var groupReasons = Each("reason.*.several", explain.NumReasons)
+var groupReasons = EnumTexts("reason.*.several", explain.NumReasons)
 
-var evidenceTexts = Each("evidence.*", explain.NumStatements)
+var evidenceTexts = EnumTexts("evidence.*", explain.NumStatements)
 
 // Explain is like Names.Explain, with clients referred to by number.
 func Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
@@ -67,7 +67,7 @@ func (n Names) evidence(l Lang, p *explain.Evidence) EvidenceLine {
 	return out
 }
 
-var causes = Each("cause.*", explain.NumCauses)
+var causes = EnumTexts("cause.*", explain.NumCauses)
 
 // likelyCause describes the most likely cause of a violation. It returns "" for the zero Diagnosis.
 func likelyCause(l Lang, s *explain.Diagnosis) string {

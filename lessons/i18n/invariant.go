@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-var violations = Each("violation.*", invariant.NumViolationKinds)
+var violations = EnumTexts("violation.*", invariant.NumViolationKinds)
 
 // Violation describes how an invariant was violated. Clients are referred to by number.
 func Violation(l Lang, v *invariant.Violation) string { return Names(nil).violation(l, v) }

@@ -9,8 +9,8 @@ import (
 	"etcdscope/raft"
 )
 
-// TermOf returns a label such as "term 3".
-func TermOf(l Lang, t raft.Term) string {
+// TermLabel returns a label such as "term 3".
+func TermLabel(l Lang, t raft.Term) string {
 	return Text("word.term")[l] + strconv.FormatUint(uint64(t), 10)
 }
 
@@ -29,7 +29,7 @@ func DiskLabel(l Lang, m *state.MemberView) string {
 	return ""
 }
 
-var roles = Each("role.*", explain.Kind(explain.NumKinds))
+var roles = EnumTexts("role.*", explain.Kind(explain.NumKinds))
 
 // HandoutRole names the role of a member, given the kind of situation that explain.MemberSituation returns for it.
 func HandoutRole(l Lang, k explain.Kind) string { return roles[k][l] }

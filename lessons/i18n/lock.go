@@ -7,10 +7,10 @@ import (
 	"etcdscope/cluster/locale"
 )
 
-var lockTransitions = Each("lock-transition.*", event.NumTransitionKinds)
+var lockTransitions = EnumTexts("lock-transition.*", event.NumTransitionKinds)
 
 // electionTransitions replaces lockTransitions for elections, where the text differs.
-var electionTransitions = Each("lock-transition.*.election", event.NumTransitionKinds)
+var electionTransitions = EnumTexts("lock-transition.*.election", event.NumTransitionKinds)
 
 // LockTransition describes a change in the state of a lock or an election, as a clause.
 func LockTransition(l Lang, t *event.LockTransition) string {

@@ -11,7 +11,7 @@ import (
 
 // results is indexed by reply.Code. positions has the suffix that reports the new position, where one is needed.
 var (
-	results   = Each("result.*", reply.NumCodes)
+	results   = EnumTexts("result.*", reply.NumCodes)
 	positions = map[reply.Code]String{}
 )
 

@@ -34,9 +34,9 @@ func Rule(l Lang, id string) string {
 
 // StarterRule is a rule that suits a first experiment: without it, something visibly fails within a minute.
 type StarterRule struct {
-	Name    string
-	Without String // what fails without the rule
-	Steps   String // how to provoke the failure
+	Name        string
+	Consequence String // what fails without the rule
+	Steps       String // how to provoke the failure
 }
 
 // StarterRules lists the rules to try first, starting with the simplest.

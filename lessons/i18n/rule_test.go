@@ -12,8 +12,8 @@ func TestStarterRules(t *testing.T) {
 		if Rule(English, r.Name) == "" {
 			t.Errorf("there is no rule %s", r.Name)
 		}
-		checkText(t, r.Name, r.Without)
-		i18ntest.CheckSentence(t, r.Without.In(English), r.Without.In(Chinese))
+		checkText(t, r.Name, r.Consequence)
+		i18ntest.CheckSentence(t, r.Consequence.In(English), r.Consequence.In(Chinese))
 		checkText(t, r.Name, r.Steps)
 	}
 }

@@ -12,8 +12,8 @@ import (
 // commit is. Where the catalog has no simple text, the usual one applies.
 
 var (
-	simpleViolations = Each("plainly.*.broken", invariant.NumViolationKinds)
-	buttonHints      = Each("plainly.*.button", explain.Kind(explain.NumKinds))
+	simpleViolations = EnumTexts("plainly.*.broken", invariant.NumViolationKinds)
+	buttonHints      = EnumTexts("plainly.*.button", explain.Kind(explain.NumKinds))
 )
 
 // simpleTemplate returns the simple narration of a situation. It is empty for special cases, which keep the usual text.

@@ -11,7 +11,7 @@ import (
 )
 
 // divergences holds the texts for events that occurred in only one of two compared runs.
-var divergences = Each("divergence.*", explain.Kind(explain.NumKinds))
+var divergences = EnumTexts("divergence.*", explain.Kind(explain.NumKinds))
 
 // sides and capitalizedSides name the left (false) and the right (true) run.
 var (
@@ -42,21 +42,21 @@ func Divergence(l Lang, c *explain.Comparison) string {
 func divergence(l Lang, p *explain.Divergence) string {
 	if p.Kind == explain.Elected && p.Peer != raft.None {
 		left, right := p.Member, p.Peer
-		if p.InSecond {
+		if p.InSecondRun {
 			left, right = right, left
 		}
 		return locale.Format(Text("divergence.both-lead")[l], "left", Member(left), "right", Member(right))
 	}
-	return formatForSide(l, divergences[p.Kind][l], p.InSecond, "who", Member(p.Member), "value", Value(l, p.Value))
+	return formatForSide(l, divergences[p.Kind][l], p.InSecondRun, "who", Member(p.Member), "value", Value(l, p.Value))
 }
 
 // LostInRun returns a sentence saying that one of two compared runs lost a write that the other still has.
-func LostOnSide(l Lang, m *explain.Situation, right bool) string {
+func LostInRun(l Lang, m *explain.Situation, right bool) string {
 	return formatForSide(l, Text("divergence.lost")[l], right, "value", Value(l, m.Value))
 }
 
 // RejectedInRun returns the prefix for the error message when one of two compared runs rejected a command.
-func RejectedOnSide(l Lang, command string, right bool) string {
+func RejectedInRun(l Lang, command string, right bool) string {
 	return formatForSide(l, Text("divergence.refused")[l], right, "command", command)
 }
 
@@ -110,7 +110,7 @@ func Comparison(l Lang, names [2]string, c *explain.Comparison) (lines []string)
 		}
 	}
 	if c.Lost.Kind != explain.Nothing {
-		lines = append(lines, LostOnSide(l, &c.Lost, c.LostInSecond))
+		lines = append(lines, LostInRun(l, &c.Lost, c.LostInSecondRun))
 	}
 	if text := Divergence(l, c); text != "" {
 		lines = append(lines, text)

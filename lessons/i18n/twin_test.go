@@ -17,13 +17,13 @@ func TestEveryDivergenceHasText(t *testing.T) {
 		}
 		for _, right := range []bool{false, true} {
 			for _, other := range []raft.ID{raft.None, 3} {
-				p := &explain.Divergence{Kind: kind, Member: 2, Value: value, InSecond: right, Peer: other}
+				p := &explain.Divergence{Kind: kind, Member: 2, Value: value, InSecondRun: right, Peer: other}
 				c := &explain.Comparison{Divergence: *p}
 				i18ntest.CheckSentence(t, divergence(English, p), divergence(Chinese, p))
 				checkText(t, "divergence", String{Divergence(English, c), Divergence(Chinese, c)})
 			}
 			m := &explain.Situation{Value: value}
-			i18ntest.CheckSentence(t, LostOnSide(English, m, right), LostOnSide(Chinese, m, right))
+			i18ntest.CheckSentence(t, LostInRun(English, m, right), LostInRun(Chinese, m, right))
 		}
 	}
 	i18ntest.CheckSentence(t, Divergence(English, &explain.Comparison{}), Divergence(Chinese, &explain.Comparison{}))
@@ -31,10 +31,10 @@ func TestEveryDivergenceHasText(t *testing.T) {
 
 func TestLostWriteIsNotReportedAsSameOutcome(t *testing.T) {
 	lost := explain.Situation{Kind: explain.LostWrite, Value: explain.Value{Key: "a", Value: "1"}}
-	c := &explain.Comparison{Lost: lost, LostInSecond: true}
+	c := &explain.Comparison{Lost: lost, LostInSecondRun: true}
 	for _, l := range []Lang{English, Chinese} {
 		if text := Divergence(l, c); text != "" {
-			t.Errorf("%s, but also: %s", LostOnSide(l, &c.Lost, true), text)
+			t.Errorf("%s, but also: %s", LostInRun(l, &c.Lost, true), text)
 		}
 	}
 }

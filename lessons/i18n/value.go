@@ -54,9 +54,9 @@ func Value(l Lang, v explain.Value) string {
 	switch {
 	case v.IsZero():
 		return ""
-	case v.More > 0:
-		n := Number(v.More)
-		v.More = 0
+	case v.OtherWrites > 0:
+		n := Number(v.OtherWrites)
+		v.OtherWrites = 0
 		return Text("word.and-more").In(l, "value", Value(l, v), "n", n)
 	case v.IgnoreValue:
 		return key + "=?"

@@ -27,17 +27,20 @@ type reader struct {
 }
 
 // Read parses a script. The error lists every problem with its file and line.
-func Read(name, text string) (*Talk, error) { return ReadFor(config.Config{}, name, text) }
+func Read(name, text string) (*Talk, error) { return ReadWithConfig(config.Config{}, name, text) }
 
-// ReadFor is like Read, but uses base for the settings that the script does not specify. Whether a line is valid
+// ReadWithConfig is like Read, but uses base for the settings that the script does not specify. Whether a line is valid
 // depends on which members exist.
-func ReadFor(base config.Config, name, text string) (*Talk, error) {
-	r := &reader{Talk: &Talk{File: name, Title: i18n.String{i18n.English: name}, Text: text, Body: 1}, shown: cue.Cluster}
+func ReadWithConfig(base config.Config, name, text string) (*Talk, error) {
+	r := &reader{
+		Talk:  &Talk{File: name, Title: i18n.String{i18n.English: name}, Text: text, BodyLine: 1},
+		shown: cue.Cluster,
+	}
 	var err error
 	if r.config, err = base.Complete(); err != nil {
 		return nil, err
 	}
-	r.begin(Scene{At: 1})
+	r.begin(Scene{LineNumber: 1})
 	n := 0
 	for text := range strings.SplitSeq(text, "\n") {
 		n++
@@ -77,21 +80,21 @@ func (r *reader) parse(text string) (call *command.Call, err error) {
 func (r *reader) line(at int, text string, c *command.Call) {
 	s := &r.Scenes[len(r.Scenes)-1]
 	if !r.begun && isHead(c) {
-		r.head, r.Body = append(r.head, c), at+1
+		r.head, r.BodyLine = append(r.head, c), at+1
 		r.build(at, c)
 		return
 	}
 	r.begun = true
 	switch {
 	case c.Action == command.Mark:
-		r.begin(Scene{Name: c.Name, At: at, Caption: c.Message})
+		r.begin(Scene{Name: c.Name, LineNumber: at, Caption: c.Message})
 	case c.Action == command.Note:
 		s.Notes = append(s.Notes, c.Message)
 	case c.Action == command.Ask:
 		if r.moved || s.Question != nil {
-			s = r.begin(Scene{At: at})
+			s = r.begin(Scene{LineNumber: at})
 		}
-		s.Question = &Question{At: at, Text: c.Message, Answers: c.Answers}
+		s.Question = &Question{LineNumber: at, Text: c.Message, Answers: c.Answers}
 	case c.Action == command.Show && !r.moved:
 		r.shown, s.Show = c.Name, c.Name
 	default:
@@ -113,10 +116,10 @@ func (r *reader) begin(s Scene) *Scene {
 // newLine converts a call to a Line. It keeps the text for the session to parse again, because the leader was only
 // guessed.
 func (r *reader) newLine(at int, text string, c *command.Call) Line {
-	l := Line{At: at, Text: strings.TrimSpace(text)}
+	l := Line{LineNumber: at, Text: strings.TrimSpace(text)}
 	switch {
 	case c.IsCue():
-		l.Cue = c
+		l.Directive = c
 	case c.Action == command.Repeat:
 		l.count = c.N
 		for _, text := range c.Lines {

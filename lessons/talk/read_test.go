@@ -28,26 +28,26 @@ func describe(t *Talk) string {
 	var b strings.Builder
 	c, err := t.Config(config.Config{Seed: 7, Nodes: 5})
 	fmt.Fprintf(&b, "%s: %d members, seed %d, off %v, %v; lines from %d\n",
-		both(t.Title), c.Nodes, c.Seed, c.Off, err, t.Body)
+		both(t.Title), c.Nodes, c.Seed, c.Off, err, t.BodyLine)
 	for i := range t.Scenes {
 		s := &t.Scenes[i]
-		fmt.Fprintf(&b, "%d %q %s, shows %s\n", s.At, s.Name, both(s.Caption), s.Show)
+		fmt.Fprintf(&b, "%d %q %s, shows %s\n", s.LineNumber, s.Name, both(s.Caption), s.Show)
 		for _, n := range s.Notes {
 			fmt.Fprintf(&b, "  note %s\n", both(n))
 		}
 		if q := s.Question; q != nil {
-			fmt.Fprintf(&b, "  %d asks %s", q.At, both(q.Text))
+			fmt.Fprintf(&b, "  %d asks %s", q.LineNumber, both(q.Text))
 			for _, a := range q.Answers {
 				b.WriteString(" " + both(a))
 			}
 			b.WriteString("\n")
 		}
-		for l := range s.Play() {
+		for l := range s.ExpandedLines() {
 			who := "session"
-			if l.Cue != nil {
+			if l.Directive != nil {
 				who = "audience"
 			}
-			fmt.Fprintf(&b, "  %d %s: %s\n", l.At, who, l.Text)
+			fmt.Fprintf(&b, "  %d %s: %s\n", l.LineNumber, who, l.Text)
 		}
 	}
 	return b.String()

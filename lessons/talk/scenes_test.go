@@ -62,7 +62,7 @@ func play(t *testing.T, talk *Talk) (err error) {
 				return errors.Join(fmt.Errorf("%q does not hold", talk.Scenes[i].Caption[i18n.English]), err)
 			}
 		}
-		for l := range talk.Scenes[i].Play() {
+		for l := range talk.Scenes[i].ExpandedLines() {
 			if _, err := s.Exec(l.Text); err != nil {
 				return errors.Join(errors.New(l.Text), err)
 			}
@@ -89,18 +89,18 @@ func check(t *testing.T, talk *Talk) {
 			marks++
 			i18ntest.CheckSentence(t, s.Caption[i18n.English], s.Caption[i18n.Chinese])
 			if proofs == 0 {
-				t.Errorf("line %d: no expect proves this caption", s.At)
+				t.Errorf("line %d: no expect proves this caption", s.LineNumber)
 			}
 			proofs = 0
 		}
 		for _, w := range texts {
 			if w[i18n.English] == "" || w[i18n.Chinese] == "" {
-				t.Errorf("line %d: %v is not in both languages", s.At, w)
+				t.Errorf("line %d: %v is not in both languages", s.LineNumber, w)
 			}
 			i18ntest.CheckSpacing(t, w[i18n.Chinese])
 		}
 		for _, l := range s.Lines {
-			if l.Cue != nil && l.Cue.Action == command.Expect {
+			if l.Directive != nil && l.Directive.Action == command.Expect {
 				proofs++
 			}
 		}
@@ -163,7 +163,7 @@ func rewriting() bool {
 func TestDisabledRulesAreNeeded(t *testing.T) {
 	off := 0
 	for _, talk := range Scenes() {
-		for i, line := range strings.Split(talk.Text, "\n")[:talk.Body-1] {
+		for i, line := range strings.Split(talk.Text, "\n")[:talk.BodyLine-1] {
 			if !strings.HasPrefix(line, "rule") {
 				continue
 			}

@@ -17,7 +17,7 @@ type Talk struct {
 
 	// BodyLine is the number of the first line after the cluster configuration. Callers that execute Text themselves start
 	// at that line.
-	Body int
+	BodyLine int
 
 	Scenes []Scene
 
@@ -27,37 +27,37 @@ type Talk struct {
 // Scene is one slide of a talk. It starts at a "mark" command, where a presenter stops and a recording pauses. The
 // lines before the first mark form an unnamed scene, as do the lines after a question in the middle of a scene.
 type Scene struct {
-	Name     string // name of the mark
-	At       int    // number of the scene's first line
-	Caption  i18n.String
-	Notes    []i18n.String // speaker notes
-	Question *Question
-	Show     string // view displayed at the start of the scene, as in the show command
-	Lines    []Line // commands up to the next scene
+	Name       string // name of the mark
+	LineNumber int    // number of the scene's first line
+	Caption    i18n.String
+	Notes      []i18n.String // speaker notes
+	Question   *Question
+	Show       string // view displayed at the start of the scene, as in the show command
+	Lines      []Line // commands up to the next scene
 }
 
 // Question is a question for the audience. The commands of its scene then demonstrate the answer.
 type Question struct {
-	At      int
-	Text    i18n.String
-	Answers []i18n.String // options; empty for an open question
+	LineNumber int
+	Text       i18n.String
+	Answers    []i18n.String // options; empty for an open question
 }
 
 // Line is an executable line of a script.
 type Line struct {
-	At   int
-	Text string
+	LineNumber int
+	Text       string
 
 	// Directive is the parsed command if the line affects only the presentation: show, wait, slow, fast or expect.
 	// Otherwise Directive is nil and the session executes Text.
-	Cue *command.Call
+	Directive *command.Call
 
 	count int
 	lines []Line // body of a repeat, run count times instead of Text
 }
 
-// Play returns the lines of a scene in execution order, with repeats expanded.
-func (s *Scene) Play() iter.Seq[Line] {
+// ExpandedLines returns the lines of a scene in execution order, with repeats expanded.
+func (s *Scene) ExpandedLines() iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		for _, l := range s.Lines {
 			if l.count == 0 && !yield(l) {

@@ -41,12 +41,13 @@ func (m *Model) drawClient(f *frame.Frame, r frame.Rect) {
 	f.TextIn(r, frame.Left, m.th.Faint, i18n.Text("copies.asks").In(m.lang))
 	_, r = r.SplitLeft(10)
 	switch w := m.sim; {
-	case w.MaxAcked > w.Done:
-		f.TextIn(r, frame.Left, m.th.Error, "seat="+i18n.Guest(w.MaxAcked)+"  "+i18n.Text("copies.lost").In(m.lang))
-	case w.Latest > w.Done:
-		f.TextIn(r, frame.Left, m.th.Faint, "seat="+i18n.Guest(w.Latest)+" ...")
-	case w.Done > 0:
-		f.TextIn(r, frame.Left, m.th.Ok, "seat="+i18n.Guest(w.Done)+" "+string(m.th.Glyph.Yes))
+	case w.MaxAcked > w.Acked:
+		f.TextIn(r, frame.Left, m.th.Error,
+			"seat="+i18n.ReplicationValue(w.MaxAcked)+"  "+i18n.Text("copies.lost").In(m.lang))
+	case w.Latest > w.Acked:
+		f.TextIn(r, frame.Left, m.th.Faint, "seat="+i18n.ReplicationValue(w.Latest)+" ...")
+	case w.Acked > 0:
+		f.TextIn(r, frame.Left, m.th.Ok, "seat="+i18n.ReplicationValue(w.Acked)+" "+string(m.th.Glyph.Yes))
 	}
 }
 
@@ -68,12 +69,12 @@ func (m *Model) drawReplicas(f *frame.Frame, r frame.Rect) {
 			name = i18n.Text("copies.name").In(m.lang, "n", name)
 		}
 		in := f.Box(frame.Rect{X: r.X + i*each, Y: r.Y, W: each - 1, H: r.H}, style, border, name, style)
-		f.TextIn(in.Row(0), frame.Center, text, i18n.Guest(c.Version))
+		f.TextIn(in.Row(0), frame.Center, text, i18n.ReplicationValue(c.Version))
 		switch {
 		case !c.Up:
 			f.TextIn(in.Row(2), frame.Center, m.th.Faint, i18n.Text("copies.down").In(m.lang))
 		case m.sim.InFlight(n):
-			coming := string(m.th.Glyph.ArrowLeft) + " " + i18n.Guest(m.sim.Latest)
+			coming := string(m.th.Glyph.ArrowLeft) + " " + i18n.ReplicationValue(m.sim.Latest)
 			f.TextIn(in.Row(1), frame.Center, m.th.Colors.Leader.Text, coming)
 		case first:
 			f.TextIn(in.Row(2), frame.Center, m.th.Faint, i18n.Text("copies.first").In(m.lang))

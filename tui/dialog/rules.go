@@ -40,9 +40,9 @@ func (m *RuleMenu) Show() {
 func (m *RuleMenu) starterRule(r *i18n.StarterRule, on bool) Choice {
 	l := m.lang()
 	if !on {
-		return m.ruleOff(r.Name, r.Without.In(l))
+		return m.ruleOff(r.Name, r.Consequence.In(l))
 	}
-	return Choice{Mark: "  ", Name: r.Without.In(l), Note: r.Name, Do: func() {
+	return Choice{Mark: "  ", Name: r.Consequence.In(l), Note: r.Name, Do: func() {
 		m.Command("rule " + r.Name + " off")
 		m.Notify(r.Steps.In(l))
 	}}

@@ -39,7 +39,7 @@ func Title(v *lessons.PlayerView, m Style) string {
 		return title
 	}
 	g, done := &m.Theme.Glyph, v.Step-1
-	if v.Met && !m.Playing {
+	if v.GoalMet && !m.Playing {
 		done++
 	}
 	return title + "  " + strings.Repeat(string(g.Done), min(done, v.Steps)) +
@@ -61,7 +61,7 @@ func New(v *lessons.PlayerView, s Style) *Page {
 		}
 	case v.Failure.Failed():
 		n.add(rankEssential, screentext.Bad, FailureMessage(&v.Failure, s))
-	case v.Met:
+	case v.GoalMet:
 		n.addResult(v)
 	default:
 		n.add(rankText, screentext.Plain, v.Text.In(s.Lang))
@@ -129,8 +129,8 @@ func (n *Page) addTask(v *lessons.PlayerView) {
 		n.mark(rankEssential, screentext.Strong, c.Letter, c.Text.In(n.Lang))
 		n.blocks[len(n.blocks)-1].gap = i == 0
 	}
-	if v.Par > 0 {
-		n.add(rankCount, screentext.Faint, n.text("lesson-page.moves", "used", v.Used, "par", v.Par))
+	if v.MinCommands > 0 {
+		n.add(rankCount, screentext.Faint, n.text("lesson-page.moves", "used", v.CommandsUsed, "par", v.MinCommands))
 	}
 	for i, h := range v.Hints {
 		rank := rankOldHint
@@ -155,7 +155,7 @@ func (n *Page) addResult(v *lessons.PlayerView) {
 		n.add(rankQuestion, screentext.Question, q.Text.In(n.Lang))
 		n.feedback(q)
 	}
-	if v.Par > 0 {
+	if v.MinCommands > 0 {
 		n.add(rankCount, screentext.Plain, n.score(v))
 	}
 	n.add(rankEssential, screentext.Plain, v.Explain.In(n.Lang))
@@ -171,10 +171,10 @@ func (n *Page) key(rank int, kind screentext.Kind, key, text string) {
 
 // score compares the learner's number of commands with the best known solution.
 func (n *Page) score(v *lessons.PlayerView) string {
-	if v.Used <= v.Par {
-		return n.text("lesson-page.moves-fewest", "used", v.Used)
+	if v.CommandsUsed <= v.MinCommands {
+		return n.text("lesson-page.moves-fewest", "used", v.CommandsUsed)
 	}
-	return n.text("lesson-page.moves-again", "used", v.Used, "par", v.Par)
+	return n.text("lesson-page.moves-again", "used", v.CommandsUsed, "par", v.MinCommands)
 }
 
 // feedback adds whether the learner's answer was correct, and why. After a wrong answer it also adds the expected one,

@@ -45,7 +45,7 @@ func (n *Page) shell(v *lessons.PlayerView) {
 	case n.Detached:
 		n.add(rankEssential, screentext.Strong, "`"+n.Shell.Line+"`")
 		n.add(rankEssential, screentext.Plain, n.where())
-	case n.Shell.Listening && v.Step == 1 && v.Used == 0:
+	case n.Shell.Listening && v.Step == 1 && v.CommandsUsed == 0:
 		n.add(rankQuestion, screentext.Faint, n.text("lesson-page.get-etcdctl"))
 	}
 }

@@ -57,7 +57,7 @@ func (t *repl) execute(line string) bool {
 	}
 	t.printResponses()
 	switch {
-	case errors.Is(err, errdefs.NoActivity) && t.lesson != nil && !t.lesson.View().Met:
+	case errors.Is(err, errdefs.NoActivity) && t.lesson != nil && !t.lesson.View().GoalMet:
 		t.say("plain.no-news")
 	case errors.Is(err, errdefs.NoActivity):
 		t.say("plain.nothing-happens")
@@ -95,7 +95,7 @@ func (t *repl) quiet(c *command.Call, was string) bool {
 
 // describeCurrent describes the situation after the current event.
 func (t *repl) describeCurrent() string {
-	m := explain.AfterEvent(t.instant())
+	m := explain.SituationAfterEvent(t.instant())
 	return t.situationText(&m)
 }
 
@@ -190,7 +190,7 @@ func (t *repl) reportQuiet(call *command.Call) {
 	case call.IsCue():
 		t.say("plain.ok", "text", call.Text)
 	case call.Action == command.Previous:
-		if m = explain.AfterEvent(sc); t.s.Pos() == 0 {
+		if m = explain.SituationAfterEvent(sc); t.s.Pos() == 0 {
 			t.say("plain.beginning")
 		}
 		text := t.situationText(&m)
@@ -201,7 +201,7 @@ func (t *repl) reportQuiet(call *command.Call) {
 	case len(changes) == 1 && changes[0].Rule != "":
 		t.rule(changes[0].Rule)
 	case call.Command != nil && e.Op != 0:
-		if m = explain.AfterEvent(sc); m.Kind != explain.WriteRequested {
+		if m = explain.SituationAfterEvent(sc); m.Kind != explain.WriteRequested {
 			if t.sent = t.lesson == nil; t.sent { // lessons advance time automatically
 				t.say("plain.request-sent-next")
 			} else {

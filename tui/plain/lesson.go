@@ -93,7 +93,7 @@ func (t *repl) printStep() {
 	for _, h := range v.Hints {
 		t.paragraph(t.text("plain.hint"), h)
 	}
-	if v.Met {
+	if v.GoalMet {
 		t.remark(t.text("plain.done"), v.Explain)
 		t.say("plain.type-continue")
 	}
@@ -104,7 +104,7 @@ func (t *repl) printStep() {
 
 // task prints the step's task and choices.
 func (t *repl) task(v *lessons.PlayerView) {
-	if v.Waiting || v.Met {
+	if v.Waiting || v.GoalMet {
 		return
 	}
 	t.paragraph(t.text("plain.do"), v.Do)
@@ -193,7 +193,7 @@ func (t *repl) remark(sentence string, text i18n.String) {
 // lessonLine handles the inputs that have a special meaning in a lesson, and reports whether line was one.
 func (t *repl) lessonLine(line string) bool {
 	v := t.lesson.View()
-	open := v.Waiting && !v.AwaitsText() || len(v.Choices) > 0 && !v.Met
+	open := v.Waiting && !v.AwaitsText() || len(v.Choices) > 0 && !v.GoalMet
 	switch {
 	case line == "":
 		if t.mayContinue() {
@@ -208,7 +208,7 @@ func (t *repl) lessonLine(line string) bool {
 	case line == "a", line == "b", line == "d":
 		t.say("plain.no-question")
 	case line == "e":
-		for _, text := range t.lesson.Explained() {
+		for _, text := range t.lesson.Explanations() {
 			t.paragraph("", text)
 		}
 	default:
@@ -218,7 +218,7 @@ func (t *repl) lessonLine(line string) bool {
 }
 
 func (t *repl) mayContinue() bool {
-	return t.lesson.View().Met
+	return t.lesson.View().GoalMet
 }
 
 // next advances to the next step, or prints what is still missing.
@@ -267,7 +267,7 @@ func (t *repl) pickAction(letter string) {
 	t.printError(err)
 	t.record()
 	t.afterMove()
-	if v := t.lesson.View(); !v.Met {
+	if v := t.lesson.View(); !v.GoalMet {
 		t.printNewHints(&v, known)
 		t.task(&v)
 	}
@@ -284,7 +284,7 @@ func (t *repl) printNewHints(v *lessons.PlayerView, known []i18n.String) {
 
 // outcome advances time after an action until the step is complete or a request timeout has passed.
 func (t *repl) outcome() error {
-	if v := t.lesson.View(); v.Met || v.Pause {
+	if v := t.lesson.View(); v.GoalMet || v.Pause {
 		return nil
 	}
 	_, err := t.lesson.RunTo(t.s.Now()+t.s.Config().Timing.Request, 0)
@@ -336,7 +336,7 @@ func (t *repl) afterMove() {
 		t.paragraph("", v.Failure.Text)
 		t.say("plain.undo-replay")
 	}
-	if v.Met && !t.met {
+	if v.GoalMet && !t.met {
 		t.met = true
 		if v.Question != nil && v.Question.Feedback != nil {
 			t.feedback(v.Question.Feedback)

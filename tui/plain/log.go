@@ -41,7 +41,7 @@ func (t *repl) log(of string) {
 
 // entry prints what a log entry writes and its state on the member.
 func (t *repl) entry(r *raft.View, e *raft.Entry) {
-	what := i18n.Value(t.lang(), t.reader.Changes(t.s.View(), r, e))
+	what := i18n.Value(t.lang(), t.reader.EntryEffect(t.s.View(), r, e))
 	if what == "" {
 		what = t.text("entry.own")
 	}

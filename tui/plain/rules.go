@@ -9,7 +9,7 @@ import (
 func (t *repl) rules() {
 	t.say("plain.rules-begin")
 	for _, r := range i18n.StarterRules {
-		t.say("plain.rule-try", "name", r.Name, "without", r.Without[t.lang()],
+		t.say("plain.rule-try", "name", r.Name, "without", r.Consequence[t.lang()],
 			"how", i18n.Typed("first-rule." + r.Name + ".press")[t.lang()])
 	}
 	t.say("plain.rules-end")

@@ -48,7 +48,7 @@ func (t *repl) followTwin() {
 	}
 	if c, err := t.twin.Rejected(); err != nil && c != t.rejected {
 		t.rejected = c
-		t.print(i18n.RejectedOnSide(t.lang(), c.Text, true) + i18n.Error(t.lang(), err))
+		t.print(i18n.RejectedInRun(t.lang(), c.Text, true) + i18n.Error(t.lang(), err))
 	}
 	lines := Compare(t.lang(), t.twin)
 	if !slices.Equal(lines, t.compared) {

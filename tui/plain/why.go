@@ -117,7 +117,7 @@ func (t *repl) explainPast(about topic) {
 		sc := t.instant()
 		sc.Change = about.blamed
 		if about.situation == (explain.Situation{}) {
-			about.situation = explain.AfterEvent(sc)
+			about.situation = explain.SituationAfterEvent(sc)
 			t.sentence(t.situationText(&about.situation))
 		}
 		t.reason(sc, &about.situation)

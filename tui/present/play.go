@@ -73,16 +73,16 @@ func (p *Presenter) arrive() {
 
 // do executes a line and reports whether it succeeded. exec runs a command, with or without playback.
 func (p *Presenter) do(l talk.Line, exec func(line string) error) bool {
-	if l.Cue == nil || l.Cue.Action == command.Show || l.Cue.Action == command.Expect {
+	if l.Directive == nil || l.Directive.Action == command.Show || l.Directive.Action == command.Expect {
 		err := exec(l.Text)
 		if err != nil {
-			p.note(fmt.Errorf("%s:%d: %w", p.slides[p.at].talk.File, l.At, err))
+			p.note(fmt.Errorf("%s:%d: %w", p.slides[p.at].talk.File, l.LineNumber, err))
 		}
 		return err == nil
 	}
-	switch l.Cue.Action {
+	switch l.Directive.Action {
 	case command.Wait:
-		p.pause = time.Duration(l.Cue.Duration/clock.Millisecond) * time.Millisecond
+		p.pause = time.Duration(l.Directive.Duration/clock.Millisecond) * time.Millisecond
 	case command.Slower:
 		p.driver.Speed = p.faster(1.0 / speedStep)
 	case command.Faster:

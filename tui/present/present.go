@@ -131,7 +131,7 @@ func (p *Presenter) open() {
 		end++
 	}
 	for i := range end {
-		for line := range now.talk.Scenes[i].Play() {
+		for line := range now.talk.Scenes[i].ExpandedLines() {
 			if !p.do(line, p.m.Execute) && i == now.scene {
 				break // the presentation stopped at this line
 			}
@@ -164,7 +164,7 @@ func (p *Presenter) next() {
 	case s.Question != nil && !p.asked:
 		p.asked = true
 	case !p.over && len(s.Lines) > 0 && !p.slides[p.at].isSetup():
-		p.playing, p.lines, p.driver.Speed = true, slices.Collect(s.Play()), 0
+		p.playing, p.lines, p.driver.Speed = true, slices.Collect(s.ExpandedLines()), 0
 		p.show()
 		p.step()
 	case p.at+1 == len(p.slides):

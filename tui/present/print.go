@@ -40,7 +40,7 @@ func printScene(b *strings.Builder, n int, at slide, lang i18n.Lang) {
 		}
 	}
 	for _, l := range s.Lines {
-		if l.Cue == nil {
+		if l.Directive == nil {
 			fmt.Fprintf(b, "    > %s\n", l.Text)
 		}
 	}

@@ -71,7 +71,7 @@ var stallReasons, remedies = i18n.Texts("stall.*"), i18n.Texts("remedy.*")
 // about it. The result why is empty if no cause is found.
 func (h *Stall) Explain(l i18n.Lang, at *explain.Instant) (why, remedy string) {
 	s := explain.StallOf(at, h.Via, h.RPC)
-	why = stallReasons[string(s.Reason)].With(l, "via", i18n.Member(s.Via), "who", i18n.Member(s.Member))
+	why = stallReasons[string(s.Reason)].With(l, "via", i18n.Member(s.Endpoint), "who", i18n.Member(s.Member))
 	return why, cmp.Or(remedies[string(s.Reason)][l], remedies["any"][l])
 }
 
@@ -80,7 +80,7 @@ func (h *Stall) Explain(l i18n.Lang, at *explain.Instant) (why, remedy string) {
 func (h *Stall) Cause(at *explain.Instant, s *session.Session) uint64 {
 	stall := explain.StallOf(at, h.Via, h.RPC)
 	for _, e := range slices.Backward(s.CommandEvents()) {
-		if stall.Reason != "" && e.ID <= h.Event && e.InjectsFault() && e.Member == cmp.Or(stall.Member, stall.Via) {
+		if stall.Reason != "" && e.ID <= h.Event && e.InjectsFault() && e.Member == cmp.Or(stall.Member, stall.Endpoint) {
 			return e.ID
 		}
 	}

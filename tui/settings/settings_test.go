@@ -58,7 +58,7 @@ func TestTwoWindows(t *testing.T) {
 	saved(here, there)
 
 	l := here.Lessons["network-cut"] // this process now makes progress too
-	l.At, l.Answers["two"] = "five", "a"
+	l.NextStep, l.Answers["two"] = "five", "a"
 	here.Lessons["network-cut"] = l
 	there = strings.Replace(there, "review-1 3 2027-01-05", "review-1 1 2027-01-06", 1)
 	write(there)

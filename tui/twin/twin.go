@@ -152,9 +152,9 @@ func (t *Twin) Compare() (c explain.Comparison) {
 		}
 		lost[i], gone[i] = t.readers[i].LostWrite(&sc)
 	}
-	if c.LostInSecond = gone[1]; gone[0] != gone[1] {
+	if c.LostInSecondRun = gone[1]; gone[0] != gone[1] {
 		have, other := lost[0], t.right
-		if c.LostInSecond {
+		if c.LostInSecondRun {
 			have, other = lost[1], t.left
 		}
 		if acknowledged(other.View(), have.Value) {

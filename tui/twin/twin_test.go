@@ -301,7 +301,7 @@ func TestRuns(t *testing.T) {
 				names := i18n.RunLabels(i18n.English, x.Change, x.CommandSummary(), p.s.View().Config, p.twin.Right().View().Config)
 				fmt.Fprintf(&b, "%v\n%s\n", p.s.Now(), strings.Join(i18n.Comparison(i18n.English, names, &compared), "\n"))
 				if c, err := p.twin.Rejected(); err != nil {
-					fmt.Fprintln(&b, i18n.RejectedOnSide(i18n.English, c.Text, true)+i18n.Error(i18n.English, err))
+					fmt.Fprintln(&b, i18n.RejectedInRun(i18n.English, c.Text, true)+i18n.Error(i18n.English, err))
 				}
 			}
 			return b.String()

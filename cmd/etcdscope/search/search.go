@@ -15,11 +15,11 @@ import (
 
 // Search configures a search for invariant violations.
 type Search struct {
-	First, Last uint64 // inclusive range of seeds
-	Profile     fuzz.Profile
-	Nodes       int      // cluster size, or 0 to derive it from the seed
-	Off         []string // rules to disable
-	Dir         string   // directory for temporary files, or "" for the system's default
+	First, Last   uint64 // inclusive range of seeds
+	Profile       fuzz.Profile
+	Nodes         int      // cluster size, or 0 to derive it from the seed
+	DisabledRules []string // rules to disable
+	Dir           string   // directory for temporary files, or "" for the system's default
 }
 
 // runTimeout is the wall-clock time after which a run is considered to hang. A typical run takes well under a second.
@@ -28,7 +28,7 @@ const runTimeout = time.Minute
 // Run returns the run for a seed.
 func (s *Search) Run(seed uint64) fuzz.Run {
 	r := fuzz.Generate(seed, s.Profile, s.Nodes)
-	r.Config.Off = s.Off
+	r.Config.Off = s.DisabledRules
 	return r
 }
 

@@ -61,7 +61,9 @@ func TestInterrupted(t *testing.T) {
 
 // TestShrink disables a rule and checks that the counterexample is short and still reproduces the violation.
 func TestShrink(t *testing.T) {
-	c := Search{First: 1, Last: 1000, Profile: fuzz.Classroom, Nodes: 3, Off: []string{"persist-vote"}, Dir: t.TempDir()}
+	c := Search{
+		First: 1, Last: 1000, Profile: fuzz.Classroom, Nodes: 3, DisabledRules: []string{"persist-vote"}, Dir: t.TempDir(),
+	}
 	for v, err := range c.Results(t.Context()) {
 		if err != nil {
 			t.Fatal(err)

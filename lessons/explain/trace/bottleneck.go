@@ -34,7 +34,7 @@ func (f *finder) findBottleneck() {
 	}
 	if w.State == api.OpUnknown && w.Err == apierr.ErrConnReset { // the member went down before responding
 		w.Bottleneck = Bottleneck{
-			Reason: Down, Member: w.Via, Duration: w.Total(), Stage: Response, StageMember: w.Via, Unfinished: true,
+			Reason: Down, Member: w.Endpoint, Duration: w.Total(), Stage: Response, StageMember: w.Endpoint, Unfinished: true,
 		}
 		return
 	}

@@ -71,14 +71,15 @@ func (f *finder) path() {
 func (f *finder) plan() []Leg {
 	w := f.w
 	plan := []Leg{
-		{Stage: Request, StageMember: w.Via, Reason: Client}, {Stage: Admission, StageMember: w.Via, Reason: Leaderless},
+		{Stage: Request, StageMember: w.Endpoint, Reason: Client},
+		{Stage: Admission, StageMember: w.Endpoint, Reason: Leaderless},
 	}
-	answer := Leg{Stage: Response, StageMember: w.Via, Reason: Client}
+	answer := Leg{Stage: Response, StageMember: w.Endpoint, Reason: Client}
 	if w.Leader == raft.None && w.State == api.OpFailed {
 		return append(plan, answer)
 	}
-	if w.Leader != w.Via && f.target != raft.None {
-		plan = append(plan, Leg{Stage: Forward, StageMember: w.Via, Reason: Link, Peer: f.target})
+	if w.Leader != w.Endpoint && f.target != raft.None {
+		plan = append(plan, Leg{Stage: Forward, StageMember: w.Endpoint, Reason: Link, Peer: f.target})
 	}
 	if w.Leader == raft.None {
 		return plan
@@ -105,10 +106,10 @@ func (f *finder) plan() []Leg {
 		plan = append(plan, Leg{Stage: Ack, StageMember: last, Reason: Link, Peer: committer})
 	}
 	plan = append(plan, Leg{Stage: Commit, StageMember: committer, Reason: Leaderless})
-	if committer != w.Via {
-		plan = append(plan, Leg{Stage: Commit, StageMember: w.Via, Reason: Link, Peer: committer})
+	if committer != w.Endpoint {
+		plan = append(plan, Leg{Stage: Commit, StageMember: w.Endpoint, Reason: Link, Peer: committer})
 	}
-	return append(plan, Leg{Stage: Apply, StageMember: w.Via, Reason: Processing}, answer)
+	return append(plan, Leg{Stage: Apply, StageMember: w.Endpoint, Reason: Processing}, answer)
 }
 
 // walk appends a leg and determines its cause. A network leg is split if its message waited at the sender.

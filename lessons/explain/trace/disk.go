@@ -33,7 +33,7 @@ func (f *finder) disk(e *event.Event) {
 		if a := e.Applied(); a.Index == index {
 			f.reach(id, Apply, f.span(id, Commit).To, e).Rev = a.Rev
 			f.reach(id, Revision, e.At, e).Rev = a.Rev
-			if e.Err != "" && id == f.w.Via {
+			if e.Err != "" && id == f.w.Endpoint {
 				f.w.RejectedBy = id
 			}
 		}

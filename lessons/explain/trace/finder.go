@@ -80,12 +80,12 @@ func (f *finder) client(e *event.Event) {
 	w := f.w
 	switch e.Kind {
 	case event.ClientRequest:
-		w.Via = e.Member
-		*f.span(w.Via, Request) = Span{}
-		f.reach(w.Via, Request, w.Begin, e)
+		w.Endpoint = e.Member
+		*f.span(w.Endpoint, Request) = Span{}
+		f.reach(w.Endpoint, Request, w.Begin, e)
 		if e.Err != "" {
-			f.reach(w.Via, Admission, e.At, e)
-			w.RejectedBy, w.Index = w.Via, 0 // the entry in the log, if any, is an alarm
+			f.reach(w.Endpoint, Admission, e.At, e)
+			w.RejectedBy, w.Index = w.Endpoint, 0 // the entry in the log, if any, is an alarm
 		}
 	case event.ClientResponse:
 		if w.State != api.OpPending || e.Note.Code == event.RequestRetried {
@@ -97,11 +97,11 @@ func (f *finder) client(e *event.Event) {
 		} else if e.Err != "" {
 			w.State = api.OpFailed
 		}
-		from := f.since(w.Via, Admission+1)
-		if applied := f.span(w.Via, Apply); applied.Done() {
+		from := f.since(w.Endpoint, Admission+1)
+		if applied := f.span(w.Endpoint, Apply); applied.Done() {
 			from = applied.To
 		}
-		f.reach(w.Via, Response, from, e)
+		f.reach(w.Endpoint, Response, from, e)
 	case event.ClientTimeout:
 		if w.State == api.OpPending {
 			w.End, w.Err, w.State = e.At, e.Err, api.OpUnknown
@@ -190,10 +190,10 @@ func (f *finder) proposed(e *event.Event) {
 	w, id := f.w, e.Member
 	w.Leader = id
 	from := e.At
-	if id == w.Via {
+	if id == w.Endpoint {
 		f.reach(id, Admission, f.since(id, Admission), e)
 	} else if f.forwardedAt > 0 {
-		s := f.reach(w.Via, Forward, f.forwardedAt, e)
+		s := f.reach(w.Endpoint, Forward, f.forwardedAt, e)
 		if e.Msg != nil {
 			s.sent = e.Msg.SentAt
 		}

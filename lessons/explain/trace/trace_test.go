@@ -115,7 +115,7 @@ func choose(v *state.View, tag string) *api.Op {
 }
 
 func writeWay(out *strings.Builder, members int, w *trace.WritePath) {
-	fmt.Fprintf(out, "c%d asks n%d, state %d after %v %s\n", w.Client, w.Via, w.State, w.Total(), w.Err)
+	fmt.Fprintf(out, "c%d asks n%d, state %d after %v %s\n", w.Client, w.Endpoint, w.State, w.Total(), w.Err)
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		fmt.Fprintln(out, strings.TrimSpace(requesttext.Bottleneck(l, w)+" "+requesttext.DiskWait(l,
 			w)+requesttext.Outcome(l, w)))

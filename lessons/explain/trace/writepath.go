@@ -61,7 +61,7 @@ type WritePath struct {
 	Title          string // operation label, such as "c1#3"
 	Client         int
 	Value          explain.Value // zero if the operation writes no key
-	Via            raft.ID       // member that the client contacted
+	Endpoint       raft.ID       // member that the client contacted
 	Leader         raft.ID       // first leader that appended the write to its log
 	Index          raft.Index    // index of the write's log entry, or 0 if it has none
 	Term           raft.Term
@@ -100,7 +100,7 @@ func (w *WritePath) OnPath(id raft.ID, s Stage) bool {
 // WritePathOf traces a write. The operation may come from an earlier view than r.View.
 func WritePathOf(r *Run, o *api.Op) *WritePath {
 	w := &WritePath{
-		ID: o.ID, Title: o.Label(), Client: o.Client(), Value: explain.ValueOf(o), Via: o.Via, Begin: o.CallTime,
+		ID: o.ID, Title: o.Label(), Client: o.Client(), Value: explain.ValueOf(o), Endpoint: o.Via, Begin: o.CallTime,
 		End:   r.View.At,
 		Index: o.Index, Term: o.Term,
 	}

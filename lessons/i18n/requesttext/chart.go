@@ -11,7 +11,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-var verdicts = i18n.Each("verdict.*", trace.NumVerdicts)
+var verdicts = i18n.EnumTexts("verdict.*", trace.NumVerdicts)
 
 // outcomes describes what a client knows about its request, by the request's state.
 var outcomes = [...]i18n.String{
@@ -44,7 +44,7 @@ func Verdict(l i18n.Lang, b *trace.Bar) string {
 		"client", i18n.Client(l, o.Client()))
 }
 
-var verdictReasons = i18n.Each("verdict.*.because", trace.NumVerdicts)
+var verdictReasons = i18n.EnumTexts("verdict.*.because", trace.NumVerdicts)
 
 // VerdictReason explains a verdict. It returns "" if the verdict needs no explanation.
 func VerdictReason(l i18n.Lang, b *trace.Bar) string {

@@ -18,13 +18,13 @@ import (
 // Texts that describe a delay, in three variants: after the response, while the client is still waiting, and after the
 // client has given up.
 var (
-	delays          = i18n.Each("slow.*", trace.NumDelays)
-	ongoingDelays   = i18n.Each("slow.*.waits", trace.NumDelays)
-	abandonedDelays = i18n.Each("slow.*.unanswered", trace.NumDelays)
+	delays          = i18n.EnumTexts("slow.*", trace.NumDelays)
+	ongoingDelays   = i18n.EnumTexts("slow.*.waits", trace.NumDelays)
+	abandonedDelays = i18n.EnumTexts("slow.*.unanswered", trace.NumDelays)
 )
 
 // leaderChanges explains why the leader that accepted a write was replaced before it could commit it.
-var leaderChanges = i18n.Each("slow.*.ousted", trace.NumDelays)
+var leaderChanges = i18n.EnumTexts("slow.*.ousted", trace.NumDelays)
 
 // rejections explains why a member rejected a write, by the rule that it applied.
 var rejections = map[string]i18n.String{
@@ -93,7 +93,7 @@ func DiskWait(l i18n.Lang, w *trace.WritePath) string {
 		return ""
 	}
 	message := i18n.Text("write-path.own")
-	if w.Bottleneck.Member != w.Via {
+	if w.Bottleneck.Member != w.Endpoint {
 		message = i18n.Text("write-path.tells")
 	}
 	return message.In(l, "value", writeLabel(l, w), "who", i18n.Member(w.Bottleneck.Member), "at",

@@ -8,10 +8,10 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-var steps = i18n.Each("hop.*", trace.NumSteps)
+var steps = i18n.EnumTexts("hop.*", trace.NumSteps)
 
 // pendingSteps holds the texts for steps of a read that have not completed yet.
-var pendingSteps = i18n.Each("hop.*.waits", trace.NumSteps)
+var pendingSteps = i18n.EnumTexts("hop.*.waits", trace.NumSteps)
 
 // ReadLines describes the path of a read: a summary, then one line for each step with its duration and rule.
 func ReadLines(l i18n.Lang, r *trace.ReadPath) []string {

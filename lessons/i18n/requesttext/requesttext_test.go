@@ -26,7 +26,8 @@ func TestEveryDelayHasText(t *testing.T) {
 		for bits := range 1 << 5 {
 			is := func(n int) bool { return bits>>n&1 == 1 }
 			w := &trace.WritePath{
-				ID: 3, Title: "c1#3", Client: 1, Value: explain.Value{Key: "a", Value: "1"}, Via: 2, End: 120 * clock.Millisecond,
+				ID: 3, Title: "c1#3", Client: 1, Value: explain.Value{Key: "a", Value: "1"},
+				Endpoint: 2, End: 120 * clock.Millisecond,
 				State: api.OpState(bits & 3), Committed: is(2),
 				Bottleneck: trace.Bottleneck{Reason: why, Member: 3, Peer: 2, Normal: is(3), Unfinished: is(4)},
 			}

@@ -11,8 +11,8 @@ import (
 
 // For each stage of a write, its name and a text that describes its completion.
 var (
-	stageNames   = i18n.Each("stage.*", trace.NumStages)
-	stageResults = i18n.Each("stage.*.did", trace.NumStages)
+	stageNames   = i18n.EnumTexts("stage.*", trace.NumStages)
+	stageResults = i18n.EnumTexts("stage.*.did", trace.NumStages)
 )
 
 // Stage returns the name of a stage.
@@ -43,7 +43,7 @@ func WriteLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 		}
 	}
 	out = append(out, i18n.Text("write-path.begins").In(l,
-		"title", w.Title, "who", i18n.Member(w.Via), "value", writeLabel(l, w)))
+		"title", w.Title, "who", i18n.Member(w.Endpoint), "value", writeLabel(l, w)))
 	for i := range w.Path {
 		if leg := &w.Path[i]; leg.Unfinished || leg.Duration() >= clock.Millisecond/10 {
 			out = append(out, legLine(l, w, leg))

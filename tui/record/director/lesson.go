@@ -24,7 +24,7 @@ func (d *Director) lesson() {
 			d.since[v.Text.In(d.lang)] = d.n
 		}
 		d.playToEnd()
-		if v, _ = d.m.Lesson(); !v.Met {
+		if v, _ = d.m.Lesson(); !v.GoalMet {
 			d.ask(&v)
 			d.m.Key("s")
 			d.playToEnd()

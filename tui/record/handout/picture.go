@@ -119,7 +119,7 @@ func (w *writer) log(v *state.View, m *state.MemberView, terms bool) (out []stri
 	}
 	for i := m.Raft.First; i <= m.Raft.Last; i++ {
 		e, ok := m.Raft.Entry(i)
-		value := r.Changes(v, &m.Raft, &e)
+		value := r.EntryEffect(v, &m.Raft, &e)
 		if !ok || value.IsZero() {
 			continue
 		}
@@ -128,7 +128,7 @@ func (w *writer) log(v *state.View, m *state.MemberView, terms bool) (out []stri
 			text = i18n.Text("handout.vain").In(w.Lang, "value", text)
 		}
 		if terms {
-			text += " (" + i18n.TermOf(w.Lang, e.Term) + ")"
+			text += " (" + i18n.TermLabel(w.Lang, e.Term) + ")"
 		}
 		out = append(out, text)
 	}

@@ -69,7 +69,7 @@ func tryChoices(p *lessons.Player, step *lessons.Step) ([]bool, error) {
 		if err := p.Choose(letter(i)); err != nil {
 			return nil, err
 		}
-		works[i] = p.View().Met
+		works[i] = p.View().GoalMet
 		if err := p.Replay(); err != nil {
 			return nil, err
 		}
@@ -99,5 +99,5 @@ func solve(p *lessons.Player, step *lessons.Step) error {
 		return err
 	}
 	why := i18n.FormatAll(i18n.Text("handout.unsolved"), "step", step.ID)
-	return lessons.Problems{{File: p.Lesson().File, Line: step.At, Msg: why}}
+	return lessons.Problems{{File: p.Lesson().File, Line: step.LineNumber, Msg: why}}
 }

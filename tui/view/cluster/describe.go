@@ -122,7 +122,7 @@ func (p *painter) describePanel() []string {
 	}
 	for i := range p.subject.campaigns {
 		c := &p.subject.campaigns[i]
-		for _, row := range c.votes.Rows[:c.votes.N] {
+		for _, row := range c.votes.Rows[:c.votes.NumRows] {
 			count := number(row.Granted.Len()) + "/" + number(row.Voters)
 			lines = append(lines, "  "+p.campaignText(c)+": "+names(row.Granted.All())+", "+count+", "+p.quorumText(&row))
 		}

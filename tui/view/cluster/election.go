@@ -40,7 +40,7 @@ func (p *painter) drawCampaigns(r frame.Rect) {
 		r, campaigns = below(r, p.f.TextWrap(r, p.c.Fault.Text, p.leaderlessText())+1), campaigns[:1]
 	}
 	first := p.votesOf(&campaigns[0])
-	if r.H <= first.N {
+	if r.H <= first.NumRows {
 		p.drawTally(r, first, 0)
 		return
 	}
@@ -75,7 +75,7 @@ func (p *painter) votesOf(c *campaign) *tally {
 
 // caption returns a tally's caption, which names the candidate and counts the votes still in flight.
 func (p *painter) caption(c *campaign) string {
-	if n := c.votes.Rows[0].InFlight.Len(); n > 0 && c.votes.N == 1 {
+	if n := c.votes.Rows[0].InFlight.Len(); n > 0 && c.votes.NumRows == 1 {
 		return p.in.T("view.cluster.election.coming", "votes", p.campaignText(c), "n", number(n))
 	}
 	return p.campaignText(c)

@@ -112,7 +112,7 @@ func (p *painter) drawPath(r frame.Rect, steps []step) {
 			return
 		}
 		steps = around(steps, current, r.H)
-	case r.H <= t.N && current == at:
+	case r.H <= t.NumRows && current == at:
 		p.drawTally(r, t, 0)
 		return
 	case 2*len(steps)-1+t.rows(3) <= r.H:
@@ -120,7 +120,7 @@ func (p *painter) drawPath(r frame.Rect, steps []step) {
 	case len(steps)+t.rows(1) <= r.H:
 		height = 1
 	default:
-		near := around(steps, current, r.H-t.N)
+		near := around(steps, current, r.H-t.NumRows)
 		if !slices.ContainsFunc(near, func(s step) bool { return s.tally != nil }) {
 			steps[at].tally, near = nil, around(steps, current, r.H)
 		}
@@ -152,7 +152,7 @@ func (p *painter) drawSteps(r frame.Rect, steps []step, seatHeight int) {
 		rows, text := pitch, p.drawStep(r.Row(0), &steps[i])
 		if t := steps[i].tally; t != nil {
 			left := text.X - r.X
-			if text.W < 5*t.Rows[0].Voters+3 || t.N > 1 {
+			if text.W < 5*t.Rows[0].Voters+3 || t.NumRows > 1 {
 				left = 2
 			}
 			p.drawTally(indent(below(r, 1), left), t, seatHeight)

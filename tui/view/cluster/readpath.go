@@ -39,7 +39,7 @@ func (p *painter) readSteps(o *api.Op) []step {
 			apply.state, apply.text = doneIf(over), p.in.T("view.cluster.read.applies", "who", who, "index", index(h.Index))
 		}
 	}
-	if p.subject.acks.N > 0 {
+	if p.subject.acks.NumRows > 0 {
 		quorum.tally = &tally{Tally: p.subject.acks, hue: p.c.Motion}
 	}
 	steps := []step{request, quorum, apply, store, p.responseStep(o)}

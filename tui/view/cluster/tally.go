@@ -23,30 +23,33 @@ func (p *painter) emptyTally() *tally {
 	if g.Conf == nil || len(g.Conf.VotersOutgoing) > 0 {
 		return nil
 	}
-	return &tally{Tally: explain.Tally{N: 1, Rows: [2]explain.Row{{Voters: g.Voters, Quorum: g.Quorum}}}, hue: p.c.Neutral}
+	return &tally{
+		Tally: explain.Tally{NumRows: 1, Rows: [2]explain.TallyRow{{Voters: g.Voters, Quorum: g.Quorum}}},
+		hue:   p.c.Neutral,
+	}
 }
 
 // rows returns the number of screen rows that the tally needs if each voter's box has the given height. A height of 0
 // selects the compact one-line form.
-func (t *tally) rows(seatHeight int) int { return t.N * (seatHeight + 1) }
+func (t *tally) rows(seatHeight int) int { return t.NumRows * (seatHeight + 1) }
 
 // drawTally draws one box per voter, fills one box from the left for each vote or acknowledgment, and draws a bracket
 // under as many boxes as a quorum needs.
 func (p *painter) drawTally(r frame.Rect, t *tally, seatHeight int) {
-	for i := range t.N {
+	for i := range t.NumRows {
 		var area frame.Rect
 		area, r = r.SplitTop(seatHeight + 1)
 		if area.Empty() {
 			return
 		}
-		if t.N > 1 {
+		if t.NumRows > 1 {
 			area = indent(area, p.line(area, span{[...]string{"C-new ", "C-old "}[i], p.c.Dim})-area.X)
 		}
 		p.drawSeats(area, t, &t.Rows[i], seatHeight)
 	}
 }
 
-func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int) {
+func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.TallyRow, height int) {
 	hue := t.hue
 	if row.Granted.Len() >= row.Quorum {
 		hue = p.c.Committed
@@ -122,7 +125,7 @@ func (p *painter) drawSeat(r frame.Rect, style frame.Style, text string) {
 	}
 }
 
-func (p *painter) quorumText(row *explain.Row) string {
+func (p *painter) quorumText(row *explain.TallyRow) string {
 	if p.in.Beginner {
 		return p.in.T("view.cluster.novice.majority")
 	}
@@ -151,7 +154,7 @@ func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rec
 	if row.Granted.Len() >= row.Quorum {
 		hue = p.c.Committed
 	}
-	if t.N == 1 && r.H >= bigRows+2 && usesBig(p.in) {
+	if t.NumRows == 1 && r.H >= bigRows+2 && usesBig(p.in) {
 		t.countShown = true
 		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Granted.Len())+"/"+number(row.Voters))
 		p.f.TextWrap(frame.Rect{X: end + 1, Y: r.Y, W: r.Right() - end - 1, H: bigRows}, p.c.Strong, caption)
@@ -160,7 +163,7 @@ func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rec
 		p.line(r, span{caption, p.c.Strong})
 		r = below(r, 1)
 	}
-	height := min(3, max(0, r.H/t.N-1))
+	height := min(3, max(0, r.H/t.NumRows-1))
 	p.drawTally(r, t, height)
 	return below(r, t.rows(height)+1)
 }

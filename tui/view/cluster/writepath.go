@@ -95,7 +95,7 @@ func (p *painter) commitStep(w *write) step {
 	s := step{label: p.in.T("view.cluster.step.commit"), hue: p.c.Committed}
 	s.text = p.in.T("view.cluster.path.needs-quorum")
 	acks := &p.subject.acks
-	if acks.N > 0 {
+	if acks.NumRows > 0 {
 		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL}
 		s.text = p.acksText(acks)
 	} else if w.Index == 0 {
@@ -106,7 +106,7 @@ func (p *painter) commitStep(w *write) step {
 		s.text, s.state = p.in.T("view.cluster.path.committed", "index", index(w.Index)), done
 	case w.overwritten:
 		s.text, s.state = p.in.T("view.cluster.path.overwritten", "index", index(w.Index)), failed
-	case acks.N == 1 && acks.Rows[0].Granted.Len() >= acks.Rows[0].Quorum:
+	case acks.NumRows == 1 && acks.Rows[0].Granted.Len() >= acks.Rows[0].Quorum:
 		s.text = p.in.T("view.cluster.path.old-term")
 	}
 	return s
@@ -116,7 +116,7 @@ func (p *painter) commitStep(w *write) step {
 func (p *painter) acksText(acks *explain.Tally) string {
 	ids, coming := counted(acks), acks.Rows[0].InFlight.Len()
 	switch {
-	case coming == 0 || acks.N > 1:
+	case coming == 0 || acks.NumRows > 1:
 		return p.in.T("view.cluster.path.acks", "n", number(len(ids)))
 	case len(ids) == 1 && p.in.View.Members[ids[0]-1].IsLeader():
 		return p.in.T("view.cluster.path.leader-only", "coming", number(coming))

@@ -151,7 +151,7 @@ func (p *page) Note() string {
 // seat explains the seat booking example, if the demo uses it.
 func (p *page) seat() string {
 	for _, t := range p.Subject.Lesson.Narration() {
-		for _, name := range lessons.Guests(p.Subject.Lesson.Clients) {
+		for _, name := range lessons.ClientNames(p.Subject.Lesson.Clients) {
 			if value := strings.ToLower(name); strings.Contains(t[i18n.English], "seat="+value) {
 				return p.Say("web.seat", "value", value, "who", name)
 			}
