@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
@@ -226,8 +227,21 @@ func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 	} else if c.badge.style == p.c.Motion.Solid && c.badge.text != "" {
 		p.pill(r.Row(1), c.badge.style, c.badge.text)
 		return
+	} else if left, ok := p.decisiveTimer(m); ok {
+		p.pill(r.Row(1), bold(style), fitting(r.W, p.in.T("view.cluster.card.time-left", "time", left), left))
+		return
 	}
 	p.pill(r.Row(1), bold(style), c.title(r.W))
+}
+
+// decisiveTimer returns the rest of a follower's election timeout while there is no leader. It decides who campaigns
+// first, so a card with room for only one line shows it instead of the role.
+func (p *painter) decisiveTimer(m *state.MemberView) (string, bool) {
+	left, runs := m.ElectionTimer()
+	if !runs || m.Paused || m.Raft.Role != raft.Follower || p.in.HideTimers || p.in.Connectivity.Leader != nil {
+		return "", false
+	}
+	return number(p.in.View.Config.Timing.Ticks(left)/clock.Millisecond) + " ms", true
 }
 
 func (p *painter) drawSolidFooter(r frame.Rect, m *state.MemberView, c *card, style frame.Style) {
