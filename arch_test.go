@@ -13,10 +13,10 @@ import (
 	"testing"
 )
 
-// edge lists the packages outside cmd that may use goroutines, because they deal with the terminal, the wall clock or
-// the network. Every other package, including any new one, belongs to the deterministic core.
+// edge lists the packages outside cmd that may use goroutines, because they deal with the terminal, the wall clock,
+// the network or the build. Every other package, including any new one, belongs to the deterministic core.
 var edge = []string{
-	"tui", "tui/window", "tui/serving", "cluster/grpcserver", "scopetest",
+	"tui", "tui/window", "tui/serving", "tui/web/engine", "tui/web/site", "cluster/grpcserver", "scopetest",
 }
 
 func isCore(p *goPackage) bool {

@@ -138,7 +138,7 @@ func TestRealDataDirectories(t *testing.T) {
 			_, ours := openOurs(t, d, wal.Options{})
 			check(t, d.Close())
 			w, etcd := openEtcd(walOf(dir))
-			if w == nil || ours.class != whole || !ours.sameContent(etcd) {
+			if w == nil || ours.class != intact || !ours.sameContent(etcd) {
 				t.Fatalf("WAL: ours %v\netcd %v", ours, etcd)
 			}
 			check(t, w.Close())

@@ -139,7 +139,7 @@ type faulty struct {
 	link              *int
 }
 
-type faultyItem struct{ hashed, forgotten bool }
+type faultyItem struct{ hashed, forgotten bool } //nolint:unused // forgotten is set only by reflection
 
 func newFaulty() *faulty {
 	f := &faulty{index: map[int]int{}}

@@ -17,7 +17,9 @@ func TestParse(t *testing.T) {
 	if err != nil || !slices.Equal(c.keys, []string{"a.b", "a.c", "a.d"}) {
 		t.Fatalf("keys = %q, error = %v", c.keys, err)
 	}
-	for key, want := range map[string][]string{"a.b": {"One", "一"}, "a.c": {" two\n", " two\n"}, "a.d": {"Three", "Three"}} {
+	for key, want := range map[string][]string{
+		"a.b": {"One", "一"}, "a.c": {" two\n", " two\n"}, "a.d": {"Three", "Three"},
+	} {
 		if got := c.byKey[key]; !slices.Equal(got[:2], want) {
 			t.Errorf("%s = %q, want %q", key, got, want)
 		}

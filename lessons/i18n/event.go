@@ -77,7 +77,8 @@ func memberActions(l Lang, e *event.Event) (actions []string) {
 		facts = facts[1:]
 	}
 	for _, f := range facts {
-		if f.Kind != raft.TraceForwarded || e.Note.Code != event.ReadinessPending { // otherwise it is the member's own proposal
+		// A member that is not ready yet forwards only its own proposal, not a client's.
+		if f.Kind != raft.TraceForwarded || e.Note.Code != event.ReadinessPending {
 			actions = append(actions, TraceEvent(l, e.Member, f))
 		}
 	}

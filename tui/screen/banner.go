@@ -118,7 +118,8 @@ func drawHeadline(f *frame.Frame, r frame.Rect, th *theme.Theme, st frame.Style,
 		case size.Fits(whole, r.W):
 			size.Draw(f, r.X, y, st, whole)
 			return
-		case (size == bigtext.Large || !bigtext.Large.Fits(whole, r.W)) && w.Headline != "" && size.Fits(w.Headline, r.W-name):
+		case (size == bigtext.Large || !bigtext.Large.Fits(whole, r.W)) &&
+			w.Headline != "" && size.Fits(w.Headline, r.W-name):
 			f.Text(r.X, middle, st, w.Name)
 			size.Draw(f, r.X+name, y, st, w.Headline)
 			return
@@ -190,13 +191,13 @@ func (b *banner) colors(in *Input) (hue theme.Hue, band bool) {
 
 func hueOf(c *theme.Colors, kind explain.Kind) theme.Hue {
 	switch kind {
-	case explain.NoLeader, explain.PreVote, explain.Campaign, explain.SplitVote, explain.CommitBlocked, explain.WriteTimedOut,
-		explain.StaleRead, explain.LeaderWithoutQuorum:
+	case explain.NoLeader, explain.PreVote, explain.Campaign, explain.SplitVote, explain.CommitBlocked,
+		explain.WriteTimedOut, explain.StaleRead, explain.LeaderWithoutQuorum:
 		return c.Candidate
 	case explain.Elected, explain.Leading, explain.TwoLeaders:
 		return c.Leader
-	case explain.Committed, explain.WriteAcknowledged, explain.EntryReplaced, explain.Healed, explain.SnapshotInstalled, explain.FreshRead,
-		explain.LockAcquired, explain.Restarted, explain.VoterAdded:
+	case explain.Committed, explain.WriteAcknowledged, explain.EntryReplaced, explain.Healed, explain.SnapshotInstalled,
+		explain.FreshRead, explain.LockAcquired, explain.Restarted, explain.VoterAdded:
 		return c.Committed
 	case explain.Applied, explain.Compacted, explain.HistoricalRead:
 		return c.MVCC
@@ -204,7 +205,8 @@ func hueOf(c *theme.Colors, kind explain.Kind) theme.Hue {
 		return c.Watch
 	case explain.Replicating:
 		return c.WAL
-	case explain.Crashed, explain.PowerLost, explain.Stopped, explain.AlreadyBootstrapped, explain.PeersUnreachable, explain.NotAMember,
+	case explain.Crashed, explain.PowerLost, explain.Stopped, explain.AlreadyBootstrapped, explain.PeersUnreachable,
+		explain.NotAMember,
 		explain.SilentLeader, explain.DiskError, explain.LostWrite, explain.InvariantViolated, explain.NoQuorum,
 		explain.Partitioned, explain.LogTruncated, explain.NoSpace:
 		return c.Fault

@@ -68,7 +68,7 @@ func TestEveryGlyphIsOneVisibleCell(t *testing.T) {
 	}
 }
 
-// TestASCIIFallbacks checks that every symbol is one cell wide and has exactly one replacement, which is printable ASCII.
+// TestASCIIFallbacks checks that every symbol is one cell wide and has one replacement in printable ASCII.
 func TestASCIIFallbacks(t *testing.T) {
 	seen := map[rune]bool{}
 	for ascii, symbols := range drawing {

@@ -1,3 +1,4 @@
+// Package cue lists the names by which scripts, lessons and flags refer to the views.
 package cue
 
 import (

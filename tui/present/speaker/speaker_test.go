@@ -20,7 +20,8 @@ func TestScreen(t *testing.T) {
 	pages := map[string]Page{
 		"asks": {
 			Title: "One leader", Caption: "What if the leader dies?",
-			Lang: i18n.English, At: 3, Of: 12, Began: began, Question: "Who leads next?", Answers: []string{"n1", "n2", "nobody"},
+			Lang: i18n.English, At: 3, Of: 12, Began: began,
+			Question: "Who leads next?", Answers: []string{"n1", "n2", "nobody"},
 			Notes: []string{"Let them think for a moment.", "Nobody sees this."},
 			Votes: []int{4, 11, 0}, Next: "Three are enough.",
 		},
@@ -88,7 +89,8 @@ func TestWrite(t *testing.T) {
 			t.Errorf("read %q, %v", p.Title, err)
 		}
 	}
-	if info, err := os.Stat(dir + "/" + fileName); err != nil || runtime.GOOS != "windows" && info.Mode().Perm()&0o077 != 0 {
+	info, err := os.Stat(dir + "/" + fileName)
+	if err != nil || runtime.GOOS != "windows" && info.Mode().Perm()&0o077 != 0 {
 		t.Errorf("%v, %v", info.Mode(), err)
 	}
 }

@@ -43,7 +43,8 @@ func (t *tape) Show(at time.Duration, f *frame.Frame) error {
 }
 
 func (t *tape) Mark(at time.Duration, m record.Caption) error {
-	_, err := fmt.Fprintf(t, "%5.1f  %-8s %s\n%16s%s\n", at.Seconds(), m.Name, m.Text[i18n.English], "", m.Text[i18n.Chinese])
+	_, err := fmt.Fprintf(t, "%5.1f  %-8s %s\n%16s%s\n",
+		at.Seconds(), m.Name, m.Text[i18n.English], "", m.Text[i18n.Chinese])
 	return err
 }
 
@@ -159,7 +160,8 @@ func TestSamePictures(t *testing.T) {
 // TestFullDisk checks that the first write error ends the recording and is returned.
 func TestFullDisk(t *testing.T) {
 	to := tape{breaks: 5}
-	if err := New(open(t, lesson(t, "two-leaders")), i18n.English, &to).Play(); !errors.Is(err, errFull) || to.pictures != 5 {
+	err := New(open(t, lesson(t, "two-leaders")), i18n.English, &to).Play()
+	if !errors.Is(err, errFull) || to.pictures != 5 {
 		t.Fatalf("%v after %d pictures", err, to.pictures)
 	}
 }

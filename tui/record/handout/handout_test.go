@@ -67,7 +67,8 @@ func TestEveryLessonPrints(t *testing.T) {
 				if asked := step.Question != nil || !step.WatchOnly(); !asked {
 					continue
 				}
-				if strings.Contains(asks, escape(step.Explain[i18n.Chinese])) || !strings.Contains(answers, escape(step.Explain[i18n.English])) {
+				if strings.Contains(asks, escape(step.Explain[i18n.Chinese])) ||
+					!strings.Contains(answers, escape(step.Explain[i18n.English])) {
 					t.Errorf("%s, step %s: the explanation belongs on the teacher's sheet alone", l.ID, step.ID)
 				}
 				if q := step.Question; q != nil && !strings.Contains(asks, escape(q.Text[i18n.Chinese])) {

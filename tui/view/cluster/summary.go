@@ -53,7 +53,8 @@ func (s *summary) update(in *view.Input) {
 		return
 	}
 	s.key = key
-	s.reader.SteadyState(&explain.Instant{View: in.View, Now: in.Now}) // update the reader's state without reading the history
+	// Update the reader's state without reading the history.
+	s.reader.SteadyState(&explain.Instant{View: in.View, Now: in.Now})
 	s.logs = summarizeLogs(in, &s.reader)
 	s.partition = findPartition(in.Connectivity)
 	s.lost = recentLosses(in)

@@ -274,7 +274,8 @@ func (p *picture) checkValue(target *view.Target, m *state.MemberView, head int)
 	}
 	key, value := p.text(frame.Rect{X: r.X, Y: head, W: r.W, H: 1}), p.text(r)
 	value = strings.TrimSuffix(strings.TrimSpace(value), "*")
-	if stale := strings.Contains(p.text(frame.Rect{X: r.X, Y: r.Y, W: r.W + 1, H: 1}), "*"); stale != p.isStale(m, target.Key) {
+	stale := strings.Contains(p.text(frame.Rect{X: r.X, Y: r.Y, W: r.W + 1, H: 1}), "*")
+	if stale != p.isStale(m, target.Key) {
 		p.Errorf("n%d's value of %q is marked as stale: %v", m.ID, target.Key, stale)
 	}
 	if !abbreviates(key, target.Key) || !abbreviates(value, want) {

@@ -133,7 +133,11 @@ func TestOptions(t *testing.T) {
 			in.PickMember, in.Prediction = true, 3
 		}, []string{"press 1", "your pick"}, []string{"press 3"}},
 		{"names", func(in *view.Input) { in.Names = []string{"Ana"} }, []string{"Ana put seat=ben"}, []string{"c1"}},
-		{"projector", func(in *view.Input) { in.Projector = true }, []string{"█", "quorum 3", "[t1      ]", "#4"}, []string{"WAL"}},
+		{
+			"projector", func(in *view.Input) { in.Projector = true },
+			[]string{"█", "quorum 3", "[t1      ]", "#4"},
+			[]string{"WAL"},
+		},
 		{"projector in ASCII", func(in *view.Input) {
 			in.Projector, in.Theme.Glyph = true, theme.ASCII()
 		}, []string{"n2", "1/5"}, []string{"█", "▄"}},

@@ -67,7 +67,8 @@ func checkMember(t *testing.T, in *view.Input, m *state.MemberView) {
 	text := inspect(t, in, view.Selection{Kind: view.Member, Member: m.ID},
 		"currentTerm", r.Term, "commitIndex", r.Commit, "lastApplied", r.Applied)
 	for _, p := range r.Progress {
-		if row := fmt.Sprintf("n%d  %-10d %d ", p.ID, p.Next, p.Match); m.IsLeader() && p.ID != m.ID && !strings.Contains(text, row) {
+		row := fmt.Sprintf("n%d  %-10d %d ", p.ID, p.Next, p.Match)
+		if m.IsLeader() && p.ID != m.ID && !strings.Contains(text, row) {
 			t.Errorf("want %q in\n%s", row, text)
 		}
 	}
@@ -79,7 +80,8 @@ func checkMember(t *testing.T, in *view.Input, m *state.MemberView) {
 		inspect(t, in, view.Selection{Kind: view.WALRecord, Member: m.ID, File: record.File, Offset: record.Offset})
 	}
 	for _, w := range m.Watchers {
-		inspect(t, in, view.Selection{Kind: view.Watcher, Member: m.ID, Op: api.OpID(w.Request)}, "start_revision", w.StartRev)
+		inspect(t, in, view.Selection{Kind: view.Watcher, Member: m.ID, Op: api.OpID(w.Request)},
+			"start_revision", w.StartRev)
 	}
 	for _, l := range m.LeaseList(in.View.At) {
 		inspect(t, in, view.Selection{Kind: view.Lease, Member: m.ID, Lease: int64(l.ID)}, "grantedTTL", l.TTL)

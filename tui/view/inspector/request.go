@@ -99,7 +99,8 @@ func (s *sheet) watcher(m *state.MemberView, id api.OpID) bool {
 
 // received lists the events that reached a watching client, newest first.
 func (s *sheet) received(o *api.Op) {
-	s.heading(s.in.T("inspector.watcher.received", "client", s.in.ClientName(o.Client()), "n", i18n.Number(len(o.Received))))
+	s.heading(s.in.T("inspector.watcher.received",
+		"client", s.in.ClientName(o.Client()), "n", i18n.Number(len(o.Received))))
 	older := max(0, len(o.Received)-maxItems)
 	for _, e := range slices.Backward(o.Received[older:]) {
 		text := "PUT " + quoted(e.KV.Key) + " " + quoted(e.KV.Value)

@@ -37,10 +37,12 @@ var routeCases = []struct {
 		"request check forward append " + followerWrite + "index buffer respond batch",
 	},
 	{
-		"forwarded put at the leader", 2, "put a 1 --via n1", "forwarded " + leaderWrite + "index buffer batch"},
+		"forwarded put at the leader", 2, "put a 1 --via n1", "forwarded " + leaderWrite + "index buffer batch",
+	},
 	{"replicated put", 3, "put a 1 --via n1", "append " + followerWrite + "index buffer batch"},
 	{
-		"transaction", 2, "txn if create(a) = 0 then put a 1; put b 2 --via n2", "apply compare index buffer respond"},
+		"transaction", 2, "txn if create(a) = 0 then put a 1; put b 2 --via n2", "apply compare index buffer respond",
+	},
 	{"read at the leader", 2, "get /services/web/1 --via n2", "request read-index confirm wait range miss fetch respond"},
 	{
 		"read at a follower", 1, "get /services/web/1 --via n1",
@@ -51,7 +53,8 @@ var routeCases = []struct {
 		"request range hit respond",
 	},
 	{
-		"missing key", 1, "get a --via n1 --consistency s", "request range-empty respond"},
+		"missing key", 1, "get a --via n1 --consistency s", "request range-empty respond",
+	},
 	{"watch from the past", 1, "watch /config/mode --rev 2 --via n1", "request register catch-up deliver"},
 	{"compacted watch", 1, "compact 5\nrun 300ms\nwatch /config/mode --rev 2 --via n1", "register catch-up compacted"},
 	{
@@ -64,13 +67,16 @@ var routeCases = []struct {
 			"auth enable\nrun 300ms\nput a 1 --user bob:b --via n2", "commit reject error",
 	},
 	{
-		"compaction", 2, "compact 5 --via n2", "apply compact respond delete"},
+		"compaction", 2, "compact 5 --via n2", "apply compact respond delete",
+	},
 	{"defragmentation", 1, "defrag n1", "request lock copy swap respond"},
 	{
-		"saved snapshot", 2, "flag snapshot-count 3\nput a 1", "count flush snap-file record"},
+		"saved snapshot", 2, "flag snapshot-count 3\nput a 1", "count flush snap-file record",
+	},
 	{"sent snapshot", 2, fallBehind, "behind attach transfer resume"},
 	{
-		"installed snapshot", 1, fallBehind, "receive snap-db restore record replace rebuild ack"},
+		"installed snapshot", 1, fallBehind, "receive snap-db restore record replace rebuild ack",
+	},
 	{"replay", 2, "put a 1 --via n2\nrun until applied(n2) == 7\ncrash n2\nrestart n2", "load rebuild replay rejoin"},
 	{"vote", 1, "crash n2", "write-vote fsync-vote"},
 }

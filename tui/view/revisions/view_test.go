@@ -216,7 +216,8 @@ func TestEndedWatcherStopsWhereItEnded(t *testing.T) {
 	r := viewtest.Start(t, config.Config{Nodes: 1},
 		"run 1s\nwatch a --tag w\nrun 50ms\nput a 1\nrun 50ms\nunwatch w\nrun 50ms\nput a 2\nrun 50ms")
 	text := viewtest.Draw(t, New(), r.Input(), 120, 35).Plain()
-	if !regexp.MustCompile(`c\d a +● ━+ ✕ +│ +cancelled`).MatchString(text) || !strings.Contains(text, "ended after rev 2") {
+	if !regexp.MustCompile(`c\d a +● ━+ ✕ +│ +cancelled`).MatchString(text) ||
+		!strings.Contains(text, "ended after rev 2") {
 		t.Errorf("got:\n%s", text)
 	}
 }

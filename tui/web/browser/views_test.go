@@ -12,7 +12,11 @@ import (
 
 // viewTexts lists each view's tab with a text that only this view draws after a write.
 var viewTexts = []struct{ tab, text string }{
-	{"member", "treeIndex"}, {"sequence", "in flight"}, {"revisions", "● put"}, {"clients", "took effect"}, {"cluster", "Raft log"},
+	{"member", "treeIndex"},
+	{"sequence", "in flight"},
+	{"revisions", "● put"},
+	{"clients", "took effect"},
+	{"cluster", "Raft log"},
 }
 
 // testViewsByTouch checks that a phone can reach every view and the inspector.
