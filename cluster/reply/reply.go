@@ -44,7 +44,7 @@ const (
 	Saved                       // the session was saved to the file Text
 	Loaded                      // the session was loaded from the file Text
 	Shared                      // Text is the share code
-	Followed                    // the write with the label Text is being followed
+	Followed                    // tracing started for the write labeled Text
 	Shown                       // the view Text is shown
 	Exported                    // the data directory of Member was exported to Text
 	ExportedAll                 // N data directories were exported to Text

@@ -28,7 +28,7 @@ func (c *autoCompactor) inject(v *env, r raftInterface, sm *stateMachine, p *pro
 	c.env, c.raft, c.state, c.proposer = v, r, sm, p
 }
 
-// start discards the history of earlier runs and schedules the first one.
+// start forgets the revisions sampled so far and schedules the first compaction check.
 func (c *autoCompactor) start(cause uint64) {
 	c.revisions, c.lastRev, c.lastSuccess = nil, 0, c.localNow()
 	if f := &c.config.Flags; f.AutoCompactionRetention > 0 && f.CompactionMode() == config.ModePeriodic {

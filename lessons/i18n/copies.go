@@ -40,7 +40,8 @@ func ReplicationEvent(l Lang, n copies.Event) string {
 	return copyNews[n.Code].In(l, "n", Number(n.Replica), "who", who, "name", strings.ToUpper(who[:1])+who[1:])
 }
 
-// ReplicationKeyHints returns the key hints of the model in two groups: actions, and keys that start over.
+// ReplicationKeyHints returns the keyboard help of the naive replication demo in two groups: the keys that act on it,
+// and the keys that restart it.
 func ReplicationKeyHints(l Lang, w *copies.Model) [2][]string {
 	act := []String{
 		Text("copies-key.book"),

@@ -183,7 +183,8 @@ func typedCommand(line string) bool {
 
 // attach makes s the current session.
 func (t *repl) attach(s *session.Session, owned bool) {
-	known := t.s == s && s.Event(s.Pos()) == t.last // a lesson continues at the same position
+	// known is true if the same session is attached again at the same event, as when a lesson resumes.
+	known := t.s == s && s.Event(s.Pos()) == t.last
 	t.s, t.owned, t.selected, t.pending, t.printer = s, owned, raft.None, nil, etcdctl.Printer{}
 	if t.detail < event.LevelSummary {
 		s.SetDetail(t.detail)

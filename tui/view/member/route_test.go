@@ -5,12 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
 	"etcdscope/tui/view/viewtest"
 )
 
@@ -182,6 +184,27 @@ func TestStepTexts(t *testing.T) {
 			name, text := stepName(in, &s), explanation(in, &route{index: 100, revision: 100, peer: 1}, &s)
 			if w := frame.Width(name); w == 0 || w > 14 || text == "" || frame.Width(text) > 117 {
 				t.Errorf("%s: %q, %q", key, name, text)
+			}
+		}
+	}
+}
+
+// A request that has ended must not be shown as waiting, whatever has happened to the leader since.
+func TestEndedRequestHasNoActiveStep(t *testing.T) {
+	for _, script := range []string{
+		"member add n4 --learner --via n1\nrun 300ms\ncrash n2,n3\nrun 1s",
+		"crash n2,n3\nrun 1s\nput a 1 --via n1\nrun 10s",
+	} {
+		in := inputOf(start(t, script), 1)
+		op := in.View.Ops[len(in.View.Ops)-1]
+		in.Selection = view.Selection{Kind: view.Request, Member: 1, Op: op.ID}
+		route := New().follow(in, in.Member())
+		if route.op != op || op.State == api.OpPending {
+			t.Fatalf("%q: the route is about %q, and the request is in state %d", script, route.title, op.State)
+		}
+		for _, s := range route.steps {
+			if s.status == active {
+				t.Errorf("%q: step %s is active", script, s.name)
 			}
 		}
 	}

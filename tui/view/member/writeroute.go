@@ -79,6 +79,10 @@ func (r *router) write(arrived bool) {
 		r.add("overwritten", pipePropose, boxRaft, failed).number = int64(op.Index)
 		r.respond()
 		return
+	case op.Index == 0 && op.State != api.OpPending:
+		// The request has ended without a known entry, as membership changes do, so none of its steps is in progress.
+		r.respond()
+		return
 	}
 	r.proposal(leads, arrived, appended)
 	r.replication(leads, appended)

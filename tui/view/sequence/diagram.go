@@ -20,7 +20,7 @@ const checkpointInterval = 4096
 type diagram struct {
 	builder
 	checkpoints []checkpoint // ascending; the last one is where reading stopped
-	oldest      uint64       // Input.Oldest when discarded rows were last removed
+	oldest      uint64       // ID of the last discarded event when the rows were last pruned
 }
 
 // checkpoint is a position in the history from which the diagram can resume converting events into rows.

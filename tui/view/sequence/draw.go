@@ -13,8 +13,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// columns is the horizontal layout: timestamps, lifelines and notes. Narrow screens have only the lifelines,
-// and a projector has no timestamps.
+// columns is the horizontal layout: timestamps, lifelines and notes. Narrow screens have only the lifelines, and
+// projector mode omits the timestamps.
 type columns struct {
 	times, lanes, notes frame.Rect
 	members             int
