@@ -28,7 +28,7 @@ func main() {
 	l, ok := locale.Parse("xx")
 	fmt.Println(ok, l.Next())
 	fmt.Println(i18n.Text("test.greeting").In(l, "who", "n1"))
-	fmt.Println(i18n.Runs(l, 2), glossary.Concepts()[0].In(l).Word)
+	fmt.Println(i18n.RunCount(l, 2), glossary.Concepts()[0].In(l).Word)
 
 	builtin, _ := lessons.Find("election")
 	fmt.Println(builtin.Title.In(l) == builtin.Title.In(i18n.English))

@@ -49,6 +49,10 @@ func (p *painter) inspectWrite(o *api.Op) write {
 }
 
 func (p *painter) writeSteps(o *api.Op) []step {
+	if view.IsDroppedConfChange(p.in.View, o) {
+		text := p.in.T("view.cluster.path.dropped", "index", index(o.Index))
+		return []step{{label: "Raft", hue: p.c.Follower, text: text, state: failed}, p.responseStep(o)}
+	}
 	w := p.inspectWrite(o)
 	wal := step{label: "WAL", hue: p.c.WAL, layer: view.WAL, text: p.in.T("view.cluster.path.fsync")}
 	if len(w.onDisk) > 0 {

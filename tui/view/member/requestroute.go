@@ -27,6 +27,13 @@ func (r *router) request(op *api.Op) bool {
 	if !arrived {
 		arrival = nil
 	}
+	if arrival != nil && op.Mode() == api.ConfChange {
+		if t := traceOf(arrival, raft.TraceProposed); t != nil {
+			located := *op // the client does not record the entry of a membership change
+			located.Term, located.Index = t.Term, t.Index
+			r.op = &located
+		}
+	}
 	r.add("request", pipeRequest, noPart, progress(sent, arrived)).when(arrival)
 	_, defrag := op.Body.(*api.Defrag)
 	switch mode := op.Mode(); {

@@ -70,6 +70,10 @@ func (r *router) write(arrived bool) {
 	var appended *event.Event
 	e, ok := log.Entry(op.Index)
 	switch {
+	case view.IsDroppedConfChange(r.in.View, op):
+		r.add("dropped", pipePropose, boxRaft, failed)
+		r.respond()
+		return
 	case ok && e.Term == op.Term:
 		r.index, info = op.Index, logentry.Decode(&e)
 		appended, leads = r.appendOf(&e)
@@ -80,7 +84,7 @@ func (r *router) write(arrived bool) {
 		r.respond()
 		return
 	case op.Index == 0 && op.State != api.OpPending:
-		// The request has ended without a known entry, as membership changes do, so none of its steps is in progress.
+		// The request has ended without a known log entry, so none of its steps is in progress.
 		r.respond()
 		return
 	}
