@@ -102,7 +102,7 @@ func TestWALTermGoesBack(t *testing.T) {
 		check(t, err)
 		check(t, w.Sync())
 		difference, err := compare(t, filepath.Join(t.TempDir(), "wal"), filesOf(t, d))
-		if err != nil || difference != "alike: whole" {
+		if err != nil || difference != "alike: intact" {
 			t.Errorf("%+v: %s, %v", st, difference, err)
 		}
 	}
