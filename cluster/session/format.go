@@ -22,7 +22,7 @@ const (
 
 // EngineVersion identifies the behavior of the simulation. A recording holds commands rather than events, so it only
 // replays on an engine that behaves identically. Increment it with every change that alters a run.
-const EngineVersion = "8"
+const EngineVersion = "9"
 
 // header is the first line.
 type header struct {

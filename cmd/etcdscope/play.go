@@ -84,7 +84,7 @@ func (a *app) openCommand() *cobra.Command {
 		Short: "Open a share code or link",
 		Long: "Open the state stored in a share code or link. Press y in the simulator to copy a share code,\n" +
 			"or a link if --site-url is set.",
-		Example:           "etcdscope open es8-AAAA...\netcdscope open https://example.org/etcd/#es8-AAAA...",
+		Example:           "etcdscope open es9-AAAA...\netcdscope open https://example.org/etcd/#es9-AAAA...",
 		ValidArgsFunction: cobra.NoFileCompletions,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {
