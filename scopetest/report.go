@@ -69,8 +69,11 @@ const maxLoggedCode = 2000
 
 // replay returns instructions for viewing the run in etcdscope.
 func replay(s *session.Session) string {
-	const how = "To replay it, run this in the etcdscope checkout (N goes back, v opens a member, V lists the views):\n" +
+	how := "To replay it, run this in the etcdscope checkout (N goes back, v opens a member, V lists the views):\n" +
 		"go run ./cmd/etcdscope "
+	if s.HasExternalValues() {
+		how = "The recording contains the keys and values that the test wrote, but no passwords or tokens.\n" + how
+	}
 	if code, err := s.ShareCode(); err == nil && len(code) <= maxLoggedCode {
 		return how + "open " + code
 	}

@@ -33,6 +33,7 @@ import (
 	"google.golang.org/grpc"
 
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/grpcserver"
@@ -64,8 +65,8 @@ func New(t testing.TB, lines ...string) *Cluster {
 		}
 	})
 	for _, line := range lines {
-		if _, err := s.Exec(line); err != nil {
-			t.Fatalf("scopetest: %s: %s", line, explain(err))
+		if _, err := s.Exec(s.ConcealLine(line)); err != nil {
+			t.Fatalf("scopetest: %s: %s", command.MaskPasswords(line), explain(err))
 		}
 	}
 	c := &Cluster{t: t, ports: map[string]*port{}}
@@ -147,11 +148,11 @@ func (c *Cluster) Client(members ...string) *clientv3.Client {
 func (c *Cluster) Do(line string) {
 	c.t.Helper()
 	err := c.server.Do(func(s *session.Session) error {
-		_, err := s.Exec(line)
+		_, err := s.Exec(s.ConcealLine(line))
 		return err
 	})
 	if err != nil {
-		c.t.Fatalf("scopetest: %s: %s", line, explain(err))
+		c.t.Fatalf("scopetest: %s: %s", command.MaskPasswords(line), explain(err))
 	}
 }
 

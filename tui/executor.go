@@ -12,6 +12,7 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/manual"
+	"etcdscope/mvcc/auth"
 	"etcdscope/tui/twin"
 	"etcdscope/tui/view"
 )
@@ -135,7 +136,7 @@ func (x *executor) reject(line string, err error) {
 	a := x.app
 	a.notices.report(err)
 	if x.fromKey && a.twin.focused() != a.session {
-		a.notices.warn(i18n.RejectedInRun(a.look.lang, line, false) + a.notices.text)
+		a.notices.warn(i18n.RejectedInRun(a.look.lang, auth.Redact(line), false) + a.notices.text)
 	}
 }
 
@@ -164,7 +165,7 @@ func requestSelection(op *api.Op) view.Selection {
 // print shows the command line itself.
 func (x *executor) print(line, output string) {
 	a := x.app
-	output = strings.TrimRight(output, "\n")
+	line, output = auth.Redact(line), strings.TrimRight(output, "\n")
 	multiline := strings.Contains(output, "\n")
 	switch {
 	// Do not replace a notice that the command triggered: the notice matters more than one line of output.

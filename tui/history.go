@@ -11,6 +11,7 @@ import (
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
+	"etcdscope/tui/dialog"
 	"etcdscope/tui/link"
 	"etcdscope/tui/theme"
 )
@@ -96,6 +97,14 @@ func (h history) cycleBranch(step int) {
 
 // share shows and copies a link to the current position, or a share code if Options.SiteURL is empty.
 func (h history) share() {
+	if a := h.app; a.session.HasExternalValues() {
+		a.dialogs.Open(&dialog.Confirm{Text: a.look.t("serve.share-values"), Yes: h.copyShareCode, GrantsAccess: true})
+		return
+	}
+	h.copyShareCode()
+}
+
+func (h history) copyShareCode() {
 	a := h.app
 	code, err := a.session.ShareCode()
 	if err != nil {

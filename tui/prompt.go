@@ -88,14 +88,15 @@ func (p *prompt) submit() {
 	}
 }
 
-func (p *prompt) submitCommand(line string) {
+func (p *prompt) submitCommand(typed string) {
 	a := p.app
+	line := a.session.ConcealLine(typed)
 	call, err := twin.Parse(a.twin.run, a.session, line)
 	if invalid, ok := errors.AsType[*errdefs.CommandError](err); ok {
 		if utf8.RuneCountInString(line) == 1 && a.HasKey(line) {
 			p.Message = a.look.t("notice.is-key", "key", line)
 		} else {
-			p.Reject(line, invalid)
+			p.Reject(typed, invalid)
 		}
 		return
 	}

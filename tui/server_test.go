@@ -67,8 +67,8 @@ func (v *served) open(s *session.Session, _ int, wake func()) (serving.Server, e
 	}})
 }
 
-// program connects to a member and returns a function that puts as etcdctl does and measures the latency.
-func (v *served) program(member string) func() (revision int64, took time.Duration, err error) {
+// dial connects to a member.
+func (v *served) dial(member string) *grpc.ClientConn {
 	conn, err := grpc.NewClient("passthrough:///"+member, grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithContextDialer(func(ctx context.Context, name string) (net.Conn, error) {
 			l, _ := v.ports.Load(name)
@@ -78,6 +78,12 @@ func (v *served) program(member string) func() (revision int64, took time.Durati
 		v.t.Fatal(err)
 	}
 	v.t.Cleanup(func() { conn.Close() })
+	return conn
+}
+
+// program connects to a member and returns a function that puts as etcdctl does and measures the latency.
+func (v *served) program(member string) func() (revision int64, took time.Duration, err error) {
+	conn := v.dial(member)
 	return func() (int64, time.Duration, error) {
 		ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 		defer cancel()

@@ -68,3 +68,6 @@ func (a *Caller) Salt() uint64 {
 	_, _ = fmt.Fprint(h, a.RPC, a.Token) // writing to a hash cannot fail
 	return h.Sum64()
 }
+
+// InvalidToken stands in a command for an auth token that this cluster did not issue.
+const InvalidToken = "invalid"

@@ -1,9 +1,13 @@
 package control
 
 import (
+	"strconv"
+	"strings"
+
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/opcode"
+	"etcdscope/mvcc/auth"
 	"etcdscope/raft"
 )
 
@@ -36,6 +40,25 @@ func (c *Command) External() bool {
 		return o.External()
 	}
 	return c.Kind == opcode.ExternalCall || c.ClientAction != nil && c.ClientAction.Caller.External()
+}
+
+// Redacted returns Text without password hashes and auth tokens. The result is for display and may not parse.
+func (c *Command) Redacted() string {
+	a, text := c.ClientAction, c.Text
+	if a == nil {
+		return text
+	}
+	if a.Token != "" {
+		text = strings.Replace(text, " --token "+a.Token, "", 1)
+	}
+	body, isAuth := a.Body.(*api.Auth)
+	if isAuth && a.RawRequest != "" {
+		text = strings.Replace(text, "call "+a.RawRequest, body.Method.String()+" "+strconv.Quote(body.User+body.Role), 1)
+	}
+	if isAuth || a.Password != "" {
+		text = auth.Redact(text)
+	}
+	return text
 }
 
 // PendingCall is an external client's request that has not received a response yet. Its durations are wall-clock time.

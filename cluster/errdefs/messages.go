@@ -128,6 +128,8 @@ var messages = map[Reason]string{
 	OutsideScriptDir:    "{text} is outside the script's directory",
 	FileTooLong:         "{text} is larger than {n} bytes",
 
+	SharesExternalValues: "the code would contain values from external clients; repeat the command to share them",
+
 	VersionMismatch:     "the session was saved by a different version of etcdscope",
 	ReplayDiverged:      "replay diverges from the saved session at event {n}",
 	NotASession:         "the file is not a saved session",

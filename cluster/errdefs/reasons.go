@@ -155,6 +155,8 @@ const (
 	NotADataDir         Reason = "not-a-data-dir"
 	OutsideScriptDir    Reason = "outside-script-dir"
 	FileTooLong         Reason = "file-too-long"
+
+	SharesExternalValues Reason = "shares-external-values"
 )
 
 // Reasons that concern saved sessions and share codes.

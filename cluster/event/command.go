@@ -22,11 +22,11 @@ func (e *Event) StartedOps() api.OpRange {
 	return a
 }
 
-// CommandLine returns the text of e's command, or its name if it was issued without text. The event must be a
-// UserCommand.
+// CommandLine returns e's command for display: its text without password hashes and auth tokens, or its name if it was
+// issued without text. The event must be a UserCommand.
 func (e *Event) CommandLine() string {
 	c := e.Command()
-	return cmp.Or(c.Text, c.Kind.String())
+	return cmp.Or(c.Redacted(), c.Kind.String())
 }
 
 // Request returns the client request that e's command sent. Its Body is nil if there was none.

@@ -75,7 +75,7 @@ func (f *Server) prepare(ctx context.Context, rpc api.RPC, m proto.Message) (*ca
 	from := connOf(ctx)
 	by := api.Caller{Via: from.port.id, Client: from.client, RPC: rpc}
 	token := cmp.Or(header(ctx, rpctypes.TokenFieldNameGRPC), header(ctx, rpctypes.TokenFieldNameSwagger))
-	by.Token = strings.TrimPrefix(token, "Bearer ")
+	by.Token = f.tokens.decrypt(strings.TrimPrefix(token, "Bearer "))
 	if _, logsIn := m.(*pb.AuthenticateRequest); logsIn {
 		by.Token = rand.Text() // the random salt for the token that the member issues
 	}

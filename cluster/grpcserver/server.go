@@ -31,6 +31,7 @@ type Server struct {
 	options Options
 	queue   queue
 	callers callers
+	tokens  tokenCipher
 	lastRPC atomic.Int64 // ID of the latest call
 	busy    sync.WaitGroup
 	tasks   chan func()     // functions passed to Do
@@ -46,14 +47,18 @@ type Server struct {
 
 // New returns a Server for s and opens the ports of all running members.
 func New(s *session.Session, o Options) (*Server, error) {
-	f := &Server{options: o, pending: map[api.OpID]*call{}, tasks: make(chan func())}
+	tokens, err := newTokenCipher()
+	if err != nil {
+		return nil, err
+	}
+	f := &Server{options: o, tokens: tokens, pending: map[api.OpID]*call{}, tasks: make(chan func())}
 	life, end := context.WithCancel(context.Background())
 	f.ended, f.end = life.Done(), end
 	f.queue.ready, f.queue.wake = make(chan struct{}, 1), o.Wake
 	f.ports.Store(new([]*port))
 	f.attach(s)
 	f.rewrite.pending = !s.ExternalHistoryIntact() // history was rewritten while not serving
-	err := f.handleRewrite()
+	err = f.handleRewrite()
 	if err == nil && !f.rewrite.pending {
 		err = f.syncPorts()
 	}
@@ -103,7 +108,10 @@ func (f *Server) admit(c *call) {
 	if c.before != nil && !c.before() {
 		return
 	}
-	err := f.s.Do(c.command)
+	concealed, err := f.concealPassword(c.command)
+	if err == nil {
+		err = f.s.Do(concealed)
+	}
 	switch {
 	case c.onResponse == nil:
 	case err != nil:

@@ -79,6 +79,9 @@ func (f *Server) handleUnary(ctx context.Context, request proto.Message) (proto.
 		return nil, err
 	}
 	m := etcdctl.GRPCResponse(o)
+	if login, ok := m.(*pb.AuthenticateResponse); ok {
+		login.Token = f.tokens.encrypt(login.Token)
+	}
 	if list, ok := m.(interface{ GetMembers() []*pb.Member }); ok {
 		f.setClientURLs(connOf(ctx), list.GetMembers())
 	}

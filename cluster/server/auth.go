@@ -60,9 +60,12 @@ func (a *authServer) internalRequest(r *api.Auth, requestID uint64) (*pb.Interna
 	if r.Password == "" || !a.ruleOn(config.RulePasswordHashed) {
 		return wire.AuthRequest(r, r.Password, ""), nil
 	}
-	hash, err := a.hashPassword(r.Password, requestID)
-	if err != nil {
-		return nil, err
+	hash := []byte(r.Password)
+	if !auth.IsConcealed(r.Password) {
+		var err error
+		if hash, err = a.hashPassword(r.Password, requestID); err != nil {
+			return nil, err
+		}
 	}
 	return wire.AuthRequest(r, "", base64.StdEncoding.EncodeToString(hash)), nil
 }

@@ -73,11 +73,12 @@ func (s *Session) Exec(line string) (reply.Result, error) {
 	return s.Run(call)
 }
 
-// Run executes a parsed command. A command that would overwrite a file fails unless it is issued twice in a row.
+// Run executes a parsed command. A command that would overwrite a file, or share values that external clients wrote,
+// fails unless it is issued twice in a row.
 func (s *Session) Run(c *command.Call) (reply.Result, error) {
 	s.overwrite, s.overwriteLine = c.Text == s.overwriteLine, ""
 	a, err := s.call(c)
-	if errors.Is(err, errdefs.FileExists) {
+	if errors.Is(err, errdefs.FileExists) || errors.Is(err, errdefs.SharesExternalValues) {
 		s.overwriteLine = c.Text
 	}
 	if err != nil {

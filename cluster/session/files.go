@@ -105,8 +105,18 @@ func openDir(
 }
 
 // Write atomically creates a file with the output of fill. It overwrites an existing file only if replace is true or a
-// script is running, and never overwrites anything but a regular file.
+// script is running, and never overwrites anything but a regular file. Only the owner can read the file, because
+// sessions and snapshots contain values and password hashes.
 func (f *Files) Write(name string, replace bool, fill func(io.Writer) error) error {
+	return f.write(name, replace, 0o600, fill)
+}
+
+// Publish is like Write, but leaves the permissions to the umask. It is for pictures and documents.
+func (f *Files) Publish(name string, replace bool, fill func(io.Writer) error) error {
+	return f.write(name, replace, 0o666, fill)
+}
+
+func (f *Files) write(name string, replace bool, perm fs.FileMode, fill func(io.Writer) error) error {
 	if err := f.CheckWrite(name, replace); err != nil {
 		return err
 	}
@@ -115,7 +125,7 @@ func (f *Files) Write(name string, replace bool, fill func(io.Writer) error) err
 		return pathError(errdefs.CannotWrite, name, err)
 	}
 	err = writeAtomically(dir, replace || f.private(), func(new *os.Root) error {
-		file, err := new.OpenFile(filepath.Base(name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+		file, err := new.OpenFile(filepath.Base(name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, perm)
 		if err != nil {
 			return err
 		}
@@ -312,7 +322,7 @@ func copyFile(to *os.Root, from fs.FS, name string) error {
 	if err != nil {
 		return err
 	}
-	out, err := to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	out, err := to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return errors.Join(err, in.Close())
 	}

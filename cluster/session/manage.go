@@ -29,6 +29,9 @@ func (s *Session) manage(c *command.Call) (reply.Result, error) {
 	case command.Load:
 		return reply.Result{Code: reply.Loaded, Text: c.Name}, s.loadFile(c.Name)
 	case command.Share:
+		if !s.overwrite && s.HasExternalValues() {
+			return reply.Result{}, &errdefs.CommandError{Reason: errdefs.SharesExternalValues}
+		}
 		code, err := s.ShareCode()
 		return reply.Result{Code: reply.Shared, Text: code}, err
 	case command.Follow:

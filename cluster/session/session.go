@@ -67,7 +67,7 @@ type Session struct {
 	external externalState
 
 	backups       map[api.OpID]backup // pending snapshot saves
-	overwriteLine string              // previous command line, if it failed because a file exists
+	overwriteLine string              // previous command line, if it must be repeated to take effect
 	overwrite     bool                // whether the running command repeats that line
 
 	counted map[string]count // commands since BeginLessonStep, by name

@@ -231,7 +231,11 @@ var disk *session.Files
 
 // writeFile writes a file atomically. It overwrites an existing file only if replace is set.
 func writeFile(name string, replace bool, data []byte) error {
-	return suggestReplace(name, disk.Write(name, replace, func(to io.Writer) error {
+	write := disk.Publish
+	if session.IsSavedSession(string(data[:min(len(data), 100)])) { // a crash report
+		write = disk.Write
+	}
+	return suggestReplace(name, write(name, replace, func(to io.Writer) error {
 		_, err := to.Write(data)
 		return err
 	}))

@@ -84,7 +84,7 @@ func SituationAfterEvent(s *Instant) Situation {
 	out := Situation{Event: e.ID, At: e.At, Quorum: m.Quorum, Voters: m.Voters, Member: e.Member}
 	switch {
 	case e.Kind == event.UserCommand:
-		out.Kind, out.Value = UserCommand, Value{Key: e.Command().Text}
+		out.Kind, out.Value = UserCommand, Value{Key: e.CommandLine()}
 		if o := find(s.View, e.Op); o != nil && !ValueOf(o).IsZero() {
 			out.Kind, out.Value, out.Client, out.Member = WriteRequested, ValueOf(o), o.Client(), o.Via
 		}

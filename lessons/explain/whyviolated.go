@@ -60,7 +60,7 @@ func (q *explainer) causeCommand(x *Diagnosis) bool {
 	if e == nil || e.Command() == nil || x.Cause == RuleDisabled {
 		return false
 	}
-	q.add(Fails, CommandIssued, Evidence{Text: e.Command().Text})
+	q.add(Fails, CommandIssued, Evidence{Text: e.CommandLine()})
 	return true
 }
 

@@ -29,8 +29,13 @@ func TokenPrefix(random func(i int) uint64) string {
 	return string(b[:])
 }
 
-// CheckPassword verifies a user's password and returns the current auth revision. Errors are ErrAuthNotEnabled,
-// ErrAuthFailed and ErrNoPasswordUser.
+// IsTokenPrefix reports whether text has the form of a result of TokenPrefix.
+func IsTokenPrefix(text string) bool {
+	return len(text) == tokenLength && strings.Trim(text, letters) == ""
+}
+
+// CheckPassword verifies a user's password, which may be concealed, and returns the current auth revision. Errors are
+// ErrAuthNotEnabled, ErrAuthFailed and ErrNoPasswordUser.
 func (s *Store) CheckPassword(user, password string) (revision uint64, err error) {
 	u := s.users.get(user)
 	switch {
@@ -40,7 +45,7 @@ func (s *Store) CheckPassword(user, password string) (revision uint64, err error
 		return 0, ErrAuthFailed
 	case u.Options.GetNoPassword():
 		return 0, ErrNoPasswordUser
-	case !matches(u.Password, password):
+	case !accepts(u.Password, password):
 		return 0, ErrAuthFailed
 	}
 	return s.revision, nil

@@ -10,6 +10,8 @@ type View struct {
 	Roles    []Role // sorted by name
 	Tokens   int    // number of tokens in memory, including expired ones
 	Digest   uint64 // see Store.Digest
+
+	hashes []string // password hash of each of Users
 }
 
 // User describes one user in a View.
@@ -33,12 +35,21 @@ func (s *Store) View() *View {
 	v := &View{Enabled: s.enabled, Revision: s.revision, Tokens: len(s.tokens), Digest: s.digest}
 	for _, u := range s.users {
 		v.Users = append(v.Users, User{string(u.Name), u.Roles, u.Options.GetNoPassword()})
+		v.hashes = append(v.hashes, string(u.Password))
 	}
 	for _, r := range s.roles {
 		v.Roles = append(v.Roles, Role{string(r.Name), permissions(r)})
 	}
 	s.view = v
 	return v
+}
+
+// PasswordHash returns the bcrypt hash of a user's password, or "" if there is none.
+func (v *View) PasswordHash(user string) string {
+	if i := slices.IndexFunc(v.Users, func(u User) bool { return u.Name == user }); i >= 0 {
+		return v.hashes[i]
+	}
+	return ""
 }
 
 // CanWrite reports whether the user's roles permit writing a key or key range. end is etcd's range_end.

@@ -224,16 +224,30 @@ func (p *Prompt) label(s *Screen) string {
 	return ":"
 }
 
+// shown returns the line with an asterisk for each rune of a password.
+func (p *Prompt) shown() string {
+	line := []rune(p.Value())
+	// The line may start with a colon and have full-width punctuation; both are corrected only when it is submitted.
+	narrow := strings.TrimLeft(strings.Map(fullwidth.Narrow, p.Value()), ": ")
+	before, after := []rune(narrow), []rune(command.MaskPasswords(narrow))
+	for i, r := range after {
+		if r != before[i] {
+			line[len(line)-len(after)+i] = r
+		}
+	}
+	return string(line)
+}
+
 // ScreenText returns the prompt's label, line and help as text.
 func (p *Prompt) ScreenText(s *Screen) *screentext.Prompt {
 	help, bad := p.Help(s.Lang)
-	return &screentext.Prompt{Label: p.label(s), Value: p.Value(), Help: help, IsError: bad}
+	return &screentext.Prompt{Label: p.label(s), Value: p.shown(), Help: help, IsError: bad}
 }
 
 // Draw draws the label, the line and the cursor in r.
 func (p *Prompt) Draw(s *Screen, r frame.Rect) {
 	x := s.Text(r.X, r.Y, s.Theme.Prompt, p.label(s))
-	line := []rune(p.Value())
+	line := []rune(p.shown())
 	at := p.Position()
 	from := at
 	for room := r.Right() - x - 1; from > 0; from-- { // scroll so that the cursor is visible

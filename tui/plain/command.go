@@ -14,6 +14,7 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/manual"
+	"etcdscope/mvcc/auth"
 	"etcdscope/tui/twin"
 )
 
@@ -28,6 +29,7 @@ func (t *repl) command(line string) {
 // execute executes a line of the command language and prints the result. It reports whether the caller should then
 // suggest what to type next.
 func (t *repl) execute(line string) bool {
+	line = t.s.ConcealLine(line)
 	call, err := twin.Parse(t.twin, t.s, line)
 	if err != nil || call == nil {
 		t.printError(suggestWord(line, err))
@@ -211,7 +213,7 @@ func (t *repl) reportQuiet(call *command.Call) {
 		}
 		t.announce(t.situationText(&m), &m)
 	case call.Command != nil:
-		t.say("plain.ok", "text", call.Text)
+		t.say("plain.ok", "text", auth.Redact(call.Text))
 	case t.situationText(&m) != t.lastState:
 		t.reportState(&m)
 	case call.Action == command.TickForward || call.Action == command.TickBack:

@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/control"
 	"etcdscope/cluster/session"
+	"etcdscope/mvcc/auth"
 )
 
 // undo is the name of the undo command. Parse also uses it to name the twin call that undoes a right-only command.
@@ -109,7 +110,7 @@ func (t *Twin) Difference() *Difference {
 	d := &Difference{Change: t.change}
 	for i := range t.rightOnly {
 		if o := &t.rightOnly[i]; !t.rejected(o) {
-			d.Commands = append(d.Commands, o.command.Text)
+			d.Commands = append(d.Commands, auth.Redact(o.command.Text))
 		}
 	}
 	return d

@@ -64,6 +64,9 @@ func (l *Reader) Rest() (string, int) {
 	return strings.TrimRightFunc(string(l.runes[l.pos:]), IsSpace), l.pos + 1
 }
 
+// Offset returns the number of runes that have been read.
+func (l *Reader) Offset() int { return l.pos }
+
 // EndOfLine returns an empty word positioned just after the end of the line, for error reporting.
 func (l *Reader) EndOfLine() Word { return Word{Col: len(l.runes) + 1} }
 
