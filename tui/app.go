@@ -7,7 +7,6 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/raft"
-	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/settings"
 )
@@ -15,40 +14,30 @@ import (
 // App is the interactive program. It is not safe for concurrent use: its methods must be called from one goroutine,
 // normally the one that runs the EventLoop.
 type App struct {
-	opt     Options
-	session *session.Session
-	title   string
+	*runs
 
-	look      appearance
-	notices   notices
-	dialogs   dialog.Stack
-	prompt    prompt
+	// Each component refers only to components that are listed before it.
 	display   display
+	responses responses
 	clock     playClock
+	composer  composer
 	exec      executor
+	server    serverController
+	twin      twinController
+	faults    faults
+	messages  messages
+	requests  requests
+	stepper   stepper
+	history   history
+	glossary  glossaryLookup
 	keys      keyMap
+	keyBar    keyBar
+	reader    lineReader
 	explainer explainer
+	web       webController
+
 	menu      menu
-
-	mode   mode
-	twin   twinController
-	server serverController
-	driver driverController
-	web    webController
-
-	frame *frame.Frame
-	w, h  int
-	dirty bool // whether frame is out of date
-
 	escClosed bool // whether the previous key was an esc that closed a dialog or overlay
-	effects   effects
-}
-
-// effects holds the side effects that an App asks its EventLoop to perform.
-type effects struct {
-	quit      bool
-	clipboard string // text to copy, or ""
-	clip      *Clip  // clip to record, or nil
 }
 
 // New returns an App configured by o. It returns an error if the first session cannot be opened.
@@ -56,14 +45,10 @@ func New(o Options) (*App, error) {
 	if o.Env == nil {
 		o.Env = func(string) string { return "" }
 	}
-	a := &App{opt: o, frame: frame.New(0, 0), dirty: true, look: newAppearance(&o)}
-	a.notices.look = &a.look
-	a.prompt.app, a.clock.app, a.explainer.app = a, a, a
-	a.twin.app, a.server.app, a.driver.app, a.web.app = a, a, a, a
-	a.display = display{app: a, main: newPanel(), projector: o.Projector}
-	a.exec = executor{app: a, eventBudget: defaultEventBudget}
+	a := &App{runs: &runs{ui: &ui{opt: o, frame: frame.New(0, 0), dirty: true, look: newAppearance(&o)}}}
+	a.connect()
 	a.menu = menu{app: a, course: sync.OnceValue(lessons.Course), progress: settings.LoadProgress(o.ProgressPath)}
-	a.setMode(&freePlay{app: a})
+	a.setMode(newFreePlay(a))
 	if err := a.start(); err != nil {
 		return nil, errors.Join(err, a.Close())
 	}
@@ -77,6 +62,36 @@ func New(o Options) (*App, error) {
 		a.notices.warn(o.Notice)
 	}
 	return a, nil
+}
+
+// connect gives each component the others that it uses.
+func (a *App) connect() {
+	r, d, c, x := a.runs, &a.display, &a.clock, &a.exec
+	a.notices.look, a.redraw = &a.look, a.draw
+	a.display = display{runs: r, main: newPanel(), projector: a.opt.Projector}
+	a.responses = responses{runs: r}
+	a.clock = playClock{runs: r, display: d, responses: &a.responses}
+	a.composer = composer{runs: r, display: d, clock: c}
+	a.exec = executor{runs: r, display: d, clock: c, responses: &a.responses, eventBudget: defaultEventBudget}
+	a.server = serverController{runs: r, clock: c, exec: x, responses: &a.responses}
+	a.twin = twinController{runs: r, display: d, clock: c, composer: &a.composer}
+	a.faults = faults{runs: r, display: d, exec: x}
+	a.messages = messages{runs: r, display: d, exec: x}
+	a.requests = requests{runs: r, display: d, exec: x}
+	a.stepper = stepper{runs: r, clock: c, composer: &a.composer, exec: x}
+	a.history = history{runs: r, display: d, exec: x, faults: &a.faults, server: &a.server}
+	a.glossary = glossaryLookup{runs: r, display: d}
+	a.keys = keyMap{runs: r, clock: c, exec: x, faults: &a.faults}
+	a.keyBar = keyBar{runs: r, display: d, clock: c, faults: &a.faults, keys: &a.keys}
+	a.reader = lineReader{runs: r, display: d, clock: c, exec: x, keys: &a.keys}
+	a.explainer = explainer{
+		runs: r, display: d, clock: c, composer: &a.composer, exec: x, responses: &a.responses, keys: &a.keys,
+		forwardKey: a.Key,
+	}
+	a.web = webController{
+		runs: r, display: d, clock: c, composer: &a.composer, exec: x, responses: &a.responses, faults: &a.faults,
+		keyBar: &a.keyBar, explainer: &a.explainer, openMenu: a.menu.open,
+	}
 }
 
 func (a *App) start() error {
@@ -106,7 +121,6 @@ func (a *App) attach(s *session.Session, title string, m mode) {
 	a.clock.reset()
 	a.display.reset()
 	a.exec.reset()
-	a.web.request = 0
 	a.dialogs, a.dirty = nil, true
 	a.notices.clear()
 	a.notices.report(err)
@@ -114,7 +128,11 @@ func (a *App) attach(s *session.Session, title string, m mode) {
 
 func (a *App) setMode(m mode) {
 	a.mode = m
-	a.keys.bind(m.bindings(), a.twin.bindings(), globalBindings(a))
+	// The driver's caption overrides the banner text of the controllers before it, and an explanation overrides both.
+	a.controllers = []controller{
+		&a.faults, &a.history, &a.requests, &a.glossary, &a.server, m, &a.twin, &a.driver, &a.explainer,
+	}
+	a.keys.bind(m.bindings(), a.twin.bindings(a.escape), globalBindings(a))
 }
 
 // Close closes the session and releases the App's other resources.
@@ -135,45 +153,8 @@ func (a *App) Quit() { a.effects.quit = true }
 // Done reports whether the user has quit.
 func (a *App) Done() bool { return a.effects.quit }
 
-// confirmQuit quits, asking for confirmation first if unsaved commands would be lost.
-func (a *App) confirmQuit() {
-	if _, asking := a.dialogs.Top().(*dialog.Confirm); asking || !a.mode.unsaved() {
-		a.Quit()
-		return
-	}
-	a.prompt.Open = false
-	a.dialogs.Open(&dialog.Confirm{Text: a.look.t("notice.quit-unsaved"), Yes: a.Quit})
-}
-
-// confirmLeave calls leave, a function that closes the current session. If the session has unsaved commands,
-// confirmLeave first asks the user for confirmation.
-func (a *App) confirmLeave(leave func()) {
-	if !a.mode.unsaved() {
-		leave()
-		return
-	}
-	a.dialogs.Open(&dialog.Confirm{Text: a.look.t("notice.leave-unsaved"), Yes: leave})
-}
-
-func (a *App) showText(title, body string) { a.dialogs.Open(&dialog.Text{Title: title, Body: body}) }
-
-// dialogHost returns the callbacks for dialogs that open further dialogs.
-func (a *App) dialogHost() dialog.Host {
-	return dialog.Host{
-		Open: a.dialogs.Open, Close: a.dialogs.Close, Notify: a.notices.info, Message: a.look.t, Appearance: a.Appearance,
-	}
-}
-
 // Session returns the session that is shown.
 func (a *App) Session() *session.Session { return a.session }
-
-// UserSession returns the session if the user is in free play, and nil in every other mode.
-func (a *App) UserSession() *session.Session {
-	if _, ok := a.mode.(*freePlay); !ok || a.driver.active() {
-		return nil
-	}
-	return a.session
-}
 
 // ShowError shows err to the user. A nil error is ignored.
 func (a *App) ShowError(err error) {
@@ -181,9 +162,13 @@ func (a *App) ShowError(err error) {
 	a.dirty = true
 }
 
-// SaveSetting applies change to the settings file.
-func (a *App) SaveSetting(change func(s *settings.Settings)) {
-	s := settings.LoadSettings(a.opt.SettingsPath)
-	change(&s)
-	a.notices.report(settings.SaveSettings(a.opt.SettingsPath, s))
+// UserSession returns the session if the user is in free play, and nil in every other mode.
+func (a *App) UserSession() *session.Session {
+	if !a.inFreePlay() {
+		return nil
+	}
+	return a.session
 }
+
+// SaveSetting applies change to the settings file.
+func (a *App) SaveSetting(change func(s *settings.Settings)) { a.saveSetting(change) }

@@ -87,7 +87,7 @@ func (s *user) write(line string) *user {
 func (s *user) pass(d time.Duration) *user {
 	for end := s.at.Add(d); s.at.Before(end); {
 		s.at = s.at.Add(time.Second / 30)
-		s.m.clock.tick(s.at)
+		s.m.tick(s.at)
 	}
 	return s
 }

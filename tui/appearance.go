@@ -4,7 +4,6 @@ import (
 	"github.com/charmbracelet/colorprofile"
 
 	"etcdscope/lessons/i18n"
-	"etcdscope/tui/settings"
 	"etcdscope/tui/terminal"
 	"etcdscope/tui/theme"
 )
@@ -79,18 +78,3 @@ func (a *App) ASCII() bool { return a.look.theme.Glyph.ASCII }
 
 // Monochrome reports whether the theme has no colors.
 func (a *App) Monochrome() bool { return a.look.theme.Name == "mono" }
-
-// toggleLanguage switches between English and Chinese and saves the choice.
-func (a *App) toggleLanguage() {
-	next := i18n.English
-	if a.look.lang == i18n.English {
-		if reason := theme.ChineseUnavailable(a.opt.Env, a.opt.ASCII); reason != "" {
-			a.notices.warn(reason)
-			return
-		}
-		next = i18n.Chinese
-	}
-	a.look.lang = next
-	a.dialogs.Translate()
-	a.SaveSetting(func(s *settings.Settings) { s.Lang = &next })
-}

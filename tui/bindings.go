@@ -9,13 +9,13 @@ func keys(names ...string) []string { return names }
 // globalBindings returns the key bindings that work in every mode, in the order in which the help lists them.
 func globalBindings(a *App) []binding {
 	return slices.Concat(
-		viewBindings(&a.display), timeBindings(a), faultBindings(faults{a}), messageBindings(messages{a}),
-		explainBindings(&a.explainer), historyBindings(history{a}), programBindings(a),
+		viewBindings(&a.display, &a.faults), timeBindings(&a.clock, &a.stepper), faultBindings(&a.faults),
+		messageBindings(&a.messages), explainBindings(&a.explainer, &a.requests), historyBindings(&a.history),
+		programBindings(a),
 	)
 }
 
-func viewBindings(d *display) []binding {
-	f := faults{d.app}
+func viewBindings(d *display, f *faults) []binding {
 	return inGroup(viewKeys,
 		binding{name: "next-view", keys: keys("tab"), do: func() { d.cycle(1) }, animated: true},
 		binding{name: "previous-view", keys: keys("shift+tab"), do: func() { d.cycle(-1) }, animated: true},
@@ -28,8 +28,7 @@ func viewBindings(d *display) []binding {
 	)
 }
 
-func timeBindings(a *App) []binding {
-	c, s := &a.clock, stepper{a}
+func timeBindings(c *playClock, s *stepper) []binding {
 	return inGroup(timeKeys,
 		binding{name: "run", keys: keys("space"), do: c.toggle},
 		binding{name: "next", keys: keys("n"), command: "next", do: s.next, animated: true, disabled: s.blocked},
@@ -41,12 +40,12 @@ func timeBindings(a *App) []binding {
 		binding{name: "faster", keys: keys("+"), do: func() { c.setSpeed(c.speed + 1) }},
 		binding{name: "slower", keys: keys("-"), do: func() { c.setSpeed(c.speed - 1) }},
 		binding{name: "normal-speed", keys: keys("="), do: func() { c.setSpeed(0) }},
-		binding{name: "break", keys: keys("b"), do: func() { a.prompt.Start(breakPrompt) }},
+		binding{name: "break", keys: keys("b"), do: func() { c.prompt.Start(breakPrompt) }},
 		binding{name: "detail", keys: keys("i"), do: s.cycleDetail},
 	)
 }
 
-func faultBindings(f faults) []binding {
+func faultBindings(f *faults) []binding {
 	list := inGroup(faultKeys,
 		binding{name: "put", keys: keys("c"), do: f.put},
 		binding{name: "crash", keys: keys("x"), command: "crash {member}", disabled: f.noCrashTarget, offered: f.fsyncOn},
@@ -68,7 +67,7 @@ func faultBindings(f faults) []binding {
 	return append(list, binding{name: "rules", keys: keys("B"), group: faultKeys, do: f.openRules})
 }
 
-func messageBindings(m messages) []binding {
+func messageBindings(m *messages) []binding {
 	return inGroup(messageKeys,
 		binding{name: "message", keys: keys("m"), do: m.selectNext, disabled: m.noneInFlight},
 		binding{name: "drop", keys: keys("d"), lockable: true, command: "drop {message}", disabled: m.noneSelected},
@@ -78,17 +77,17 @@ func messageBindings(m messages) []binding {
 	)
 }
 
-func explainBindings(e *explainer) []binding {
+func explainBindings(e *explainer, r *requests) []binding {
 	return inGroup(explainKeys,
 		binding{name: "why", keys: keys("w"), lockable: true, do: e.why},
 		binding{name: "why-events", keys: keys("W"), lockable: true, do: func() { e.showCauses(e.defaultEvent()) }},
 		binding{name: "broken", keys: keys("!"), lockable: true, do: e.explainFeatured, disabled: e.noViolation},
-		binding{name: "follow", keys: keys("f"), command: "follow", do: e.follow, offered: e.slowWrite},
-		binding{name: "requests", keys: keys("C"), command: "requests", offered: e.staleRead},
+		binding{name: "follow", keys: keys("f"), command: "follow", do: r.follow, offered: r.slowWrite},
+		binding{name: "requests", keys: keys("C"), command: "requests", offered: r.staleRead},
 	)
 }
 
-func historyBindings(h history) []binding {
+func historyBindings(h *history) []binding {
 	return inGroup(historyKeys,
 		binding{name: "undo", keys: keys("u"), lockable: true, do: h.undo},
 		binding{name: "mark", keys: keys("M"), command: "mark"},
@@ -99,7 +98,7 @@ func historyBindings(h history) []binding {
 		binding{name: "branch-after", keys: keys("}"), do: func() { h.cycleBranch(1) }},
 		binding{name: "share", keys: keys("y"), do: h.share},
 		binding{name: "record", keys: keys("R"), do: h.record},
-		binding{name: "export", keys: keys("E"), do: h.export, disabled: faults(h).noTarget},
+		binding{name: "export", keys: keys("E"), do: h.export, disabled: h.faults.noTarget},
 	)
 }
 
@@ -108,8 +107,8 @@ func historyBindings(h history) []binding {
 func programBindings(a *App) []binding {
 	return inGroup(programKeys,
 		binding{name: "prompt", keys: keys(":"), doKey: a.Key},
-		binding{name: "glossary", keys: keys("g"), do: glossaryLookup{a}.open},
-		binding{name: "help", keys: keys("?"), do: keyBar{a}.openHelp},
+		binding{name: "glossary", keys: keys("g"), do: a.glossary.open},
+		binding{name: "help", keys: keys("?"), do: a.keyBar.openHelp},
 		binding{name: "language", keys: keys("L"), do: a.toggleLanguage},
 		binding{name: "escape", keys: keys("esc"), do: a.escape, offered: a.inPast},
 		binding{name: "suspend", keys: keys("ctrl+z"), doKey: a.Key},

@@ -19,9 +19,13 @@ const maxFrameGap = 100 * time.Millisecond
 // playClock advances virtual time as wall time passes. It either runs the session, or plays back a range of the
 // session's history while the session stays at the end of that range.
 type playClock struct {
-	app    *App
-	player playback.Player
-	pacer  playback.Pacer
+	*runs
+	display   *display
+	responses *responses
+
+	player    playback.Player
+	pacer     playback.Pacer
+	twinPacer playback.Pacer
 
 	running    bool
 	speed      playback.Speed
@@ -38,8 +42,10 @@ type playClock struct {
 
 // reset pauses the clock at the current position of a new session.
 func (c *playClock) reset() {
-	s := c.app.session
-	*c = playClock{app: c.app, shown: s.Now(), violations: len(s.Violations())}
+	s := c.session
+	*c = playClock{
+		runs: c.runs, display: c.display, responses: c.responses, shown: s.Now(), violations: len(s.Violations()),
+	}
 }
 
 func (c *playClock) toggle() {
@@ -50,7 +56,7 @@ func (c *playClock) toggle() {
 
 func (c *playClock) setSpeed(s playback.Speed) {
 	c.speed = s.Clamp()
-	c.app.notices.info(c.app.look.t("notice.speed") + c.speed.String())
+	c.notices.info(c.look.t("notice.speed") + c.speed.String())
 }
 
 // shownSession returns the session that is on the screen and its displayed time.
@@ -58,26 +64,26 @@ func (c *playClock) shownSession() (*session.Session, clock.Time) {
 	if c.player.Playing() {
 		return c.player.Session(), c.player.Now()
 	}
-	return c.app.session, c.shown
+	return c.session, c.shown
 }
 
 // animating reports whether the frame changes without input.
 func (c *playClock) animating() bool {
-	if c.app.tooSmall() && !c.app.server.listeners.Connected() {
+	if c.tooSmall() && !c.listeners.Connected() {
 		return false
 	}
-	return c.player.Playing() || c.advancing() || c.app.driver.busy()
+	return c.player.Playing() || c.advancing() || c.driver.busy()
 }
 
 // advancing reports whether the session's virtual time is advancing. An open dialog pauses the session unless an
 // external client is connected.
 func (c *playClock) advancing() bool {
-	listeners, top := c.app.server.listeners, c.app.dialogs.Top()
+	listeners, top := c.listeners, c.dialogs.Top()
 	return listeners.MustRun() || c.running && (top == nil || !top.Pauses() || listeners.Connected())
 }
 
 func (c *playClock) frameTime() time.Duration {
-	if c.app.opt.ReducedMotion {
+	if c.opt.ReducedMotion {
 		return time.Second / 4
 	}
 	return time.Second / 30
@@ -91,48 +97,28 @@ func (c *playClock) nextTick() (at time.Time, due bool) {
 	} else {
 		c.lastFrame = time.Time{}
 	}
-	if serveAt, ok := c.app.server.listeners.NextWakeup(c.advancing(), c.shown); ok && (!due || serveAt.Before(at)) {
+	if serveAt, ok := c.listeners.NextWakeup(c.advancing(), c.shown); ok && (!due || serveAt.Before(at)) {
 		return serveAt, true
 	}
 	return at, due
 }
 
-// tick advances the clock by the wall time since the previous frame. The first call after a pause only records now.
-func (c *playClock) tick(now time.Time) {
-	server := &c.app.server
-	if !c.animating() {
-		c.lastFrame = time.Time{}
-		server.serve(now)
-		return
-	}
-	if !c.lastFrame.IsZero() {
-		elapsed := min(now.Sub(c.lastFrame), max(maxFrameGap, 2*c.frameTime()))
-		c.advance(server.serveWithin(elapsed, now))
-	}
-	server.serve(now)
-	if c.lastFrame, c.app.dirty = now, true; !c.animating() {
-		c.lastFrame = time.Time{}
-	}
-}
-
 // advance advances the playback or the session, and the driver, by the given wall time.
 func (c *playClock) advance(wall time.Duration) {
-	a := c.app
 	switch {
 	case c.player.Playing():
-		done, err := c.player.Advance(c.frameContext(), a.driver.scale(wall))
-		if a.notices.report(err); done {
+		done, err := c.player.Advance(c.frameContext(), c.driver.scale(wall))
+		if c.notices.report(err); done {
 			c.endPlayback()
 		}
 	case c.advancing():
 		c.runSession(wall)
 	}
-	a.driver.advance(wall)
+	c.driver.advance(wall)
 }
 
 // runSession runs the session for the virtual time that corresponds to the given wall time.
 func (c *playClock) runSession(wall time.Duration) {
-	a := c.app
 	micros := wall.Seconds()*c.rate(wall) + c.fraction
 	step := clock.Time(micros)
 	c.fraction = micros - float64(step)
@@ -140,31 +126,33 @@ func (c *playClock) runSession(wall time.Duration) {
 	if c.breakpoint != nil {
 		target = c.runToBreakpoint(target)
 	} else {
-		reached, err := c.runInterruptibly(func() (bool, error) { return a.mode.runTo(target) })
+		reached, err := c.runInterruptibly(func() (bool, error) { return c.mode.runTo(target) })
 		if !reached {
-			target = a.session.View().At
+			target = c.session.View().At
 		}
 		c.running = c.running && err == nil
-		a.notices.report(err)
+		c.notices.report(err)
 	}
-	c.shown = max(target, a.session.View().At)
+	c.shown = max(target, c.session.View().At)
 	c.afterMove()
-	a.exec.showResponses()
+	c.responses.show()
 }
 
 // rate returns the microseconds of virtual time per second of wall time.
 func (c *playClock) rate(wall time.Duration) float64 {
-	a := c.app
 	readable := func() float64 {
-		v := a.session.View()
-		rate := c.pacer.Rate(v, a.display.main.Situation(), a.look.lang, wall)
-		if a.UserSession() != nil && !a.server.active() {
+		v := c.session.View()
+		rate := c.pacer.Rate(v, c.display.main.Situation(), c.look.lang, wall)
+		if c.inFreePlay() && !c.isServing() {
 			rate = c.pacer.Accelerate(v, rate, wall)
 		}
-		return a.twin.limitRate(rate, wall)
+		if c.hasTwin() { // the viewer must be able to follow both runs
+			rate = min(rate, c.twinPacer.Rate(c.twinRun.Right().View(), c.display.right.Situation(), c.look.lang, wall))
+		}
+		return rate
 	}
-	if a.server.active() {
-		return a.server.listeners.Rate(readable, c.speed.Factor())
+	if c.isServing() {
+		return c.listeners.Rate(readable, c.speed.Factor())
 	}
 	return readable() * c.speed.Factor()
 }
@@ -182,80 +170,76 @@ func (c *playClock) runInterruptibly(run func() (bool, error)) (reached bool, er
 
 // runToBreakpoint runs until target or until the breakpoint holds, and returns the time that it reached.
 func (c *playClock) runToBreakpoint(target clock.Time) clock.Time {
-	a := c.app
-	hit, err := c.runInterruptibly(func() (bool, error) { return a.mode.runUntil(c.breakpoint, target) })
+	hit, err := c.runInterruptibly(func() (bool, error) { return c.mode.runUntil(c.breakpoint, target) })
 	if err != nil || hit {
 		c.running = false
 	}
 	if hit {
-		a.session.SetMark("", "break")
-		a.notices.info(a.look.t("notice.broke-at") + c.breakpoint.Source)
+		c.session.SetMark("", "break")
+		c.notices.info(c.look.t("notice.broke-at") + c.breakpoint.Source)
 		c.breakpoint = nil
 	}
-	a.notices.report(err)
-	return a.session.Now()
+	c.notices.report(err)
+	return c.session.Now()
 }
 
 // sync sets the displayed time to the session's time after a step or a jump.
 func (c *playClock) sync() {
-	c.shown, c.fraction = c.app.session.Now(), 0
-	c.app.explainer.close()
+	c.shown, c.fraction = c.session.Now(), 0
+	c.closeExplanation()
 	c.afterMove()
 }
 
 // afterMove updates the selection, the violation count and the controllers after the session's position changes.
 func (c *playClock) afterMove() {
-	a := c.app
 	// While external clients are served, time keeps advancing, so an open explanation must survive moves.
-	if a.dirty = true; !a.server.active() {
-		a.explainer.close()
+	if c.dirty = true; !c.isServing() {
+		c.closeExplanation()
 	}
 	// The selected member has not joined yet at this position.
-	if int(a.display.selection.Member) > len(a.session.View().Members) {
-		a.display.deselect()
+	if int(c.display.selection.Member) > len(c.session.View().Members) {
+		c.display.deselect()
 	}
-	all := a.session.Violations()
-	if len(all) > c.violations && a.mode.pausesFor(all[:c.violations], all[c.violations:]) {
-		c.running, c.pausedAt = false, a.session.Pos()
+	all := c.session.Violations()
+	if len(all) > c.violations && c.mode.pausesFor(all[:c.violations], all[c.violations:]) {
+		c.running, c.pausedAt = false, c.session.Pos()
 	}
 	c.violations = len(all)
-	for _, ctl := range a.controllers() {
+	for _, ctl := range c.controllers {
 		ctl.afterMove()
 	}
 }
 
 func (c *playClock) frameContext() *playback.FrameContext {
-	a := c.app
 	return &playback.FrameContext{
-		Session: a.session, Situation: a.display.main.Situation(), Lang: a.look.lang,
-		ReducedMotion: a.opt.ReducedMotion, Interruptibly: c.runInterruptibly,
+		Session: c.session, Situation: c.display.main.Situation(), Lang: c.look.lang,
+		ReducedMotion: c.opt.ReducedMotion, Interruptibly: c.runInterruptibly,
 	}
 }
 
 // playFrom starts an animated playback of the history from the event with the given ID to the current position.
 func (c *playClock) playFrom(id uint64) {
-	a := c.app
-	clone, err := a.session.Clone()
+	clone, err := c.session.Clone()
 	if err != nil {
-		a.notices.report(err)
+		c.notices.report(err)
 		return
 	}
-	if err = clone.Seek(id); err != nil || clone.Now() == a.session.Now() {
-		a.notices.report(errors.Join(err, clone.Close()))
+	if err = clone.Seek(id); err != nil || clone.Now() == c.session.Now() {
+		c.notices.report(errors.Join(err, clone.Close()))
 		return
 	}
 	c.endPlayback()
-	c.player.Play(clone, a.session.Now())
+	c.player.Play(clone, c.session.Now())
 }
 
 // scripted reports whether a playback started by a lesson or a driver is in progress.
-func (c *playClock) scripted() bool { return c.player.Playing() && c.app.UserSession() == nil }
+func (c *playClock) scripted() bool { return c.player.Playing() && !c.inFreePlay() }
 
 // endPlayback stops the playback, if any, so that the session's current position is displayed.
 func (c *playClock) endPlayback() {
 	if c.player.Playing() {
-		c.app.notices.report(c.player.Stop())
-		c.app.dirty = true
+		c.notices.report(c.player.Stop())
+		c.dirty = true
 	}
 }
 
@@ -303,4 +287,23 @@ func (a *App) StopPlayback() error {
 func (a *App) DemoSegment() (int, i18n.String) {
 	n, segment := a.clock.player.Segment()
 	return n, segment.Text
+}
+
+// tick advances the clock by the wall time since the previous frame, and serves external clients. The first call after a
+// a pause only records now.
+func (a *App) tick(now time.Time) {
+	c, server := &a.clock, &a.server
+	if !c.animating() {
+		c.lastFrame = time.Time{}
+		server.serve(now)
+		return
+	}
+	if !c.lastFrame.IsZero() {
+		elapsed := min(now.Sub(c.lastFrame), max(maxFrameGap, 2*c.frameTime()))
+		c.advance(server.serveWithin(elapsed, now))
+	}
+	server.serve(now)
+	if c.lastFrame, a.dirty = now, true; !c.animating() {
+		c.lastFrame = time.Time{}
+	}
 }

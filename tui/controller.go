@@ -10,13 +10,17 @@ import (
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/screen"
+	"etcdscope/tui/screentext"
 )
 
 // controller is a set of hooks that implements one mode or optional feature of the App. The App calls each hook on all
-// controllers, in the order of App.controllers. An implementation embeds noHooks and overrides the hooks that it needs.
+// controllers, in the order of runs.controllers. An implementation embeds noHooks and overrides the hooks it needs.
 type controller interface {
 	// beforeCommand is called before a parsed command runs. It reports whether the controller handled the command.
 	beforeCommand(line string, call *command.Call) bool
+
+	// showResult is called after a command has succeeded. It reports whether the controller presented the result.
+	showResult(call *command.Call) bool
 
 	// afterCommand is called after a command that no controller handled.
 	afterCommand()
@@ -35,6 +39,7 @@ type controller interface {
 type noHooks struct{}
 
 func (noHooks) beforeCommand(string, *command.Call) bool { return false }
+func (noHooks) showResult(*command.Call) bool            { return false }
 func (noHooks) afterCommand()                            {}
 func (noHooks) afterMove()                               {}
 func (noHooks) decorate(*screen.Input)                   {}
@@ -49,6 +54,8 @@ type mode interface {
 	runTo(t clock.Time) (reached bool, err error)
 	runUntil(p *predicate.Predicate, t clock.Time) (hit bool, err error)
 	close() error
+
+	traits() traits
 
 	// unsaved reports whether closing the session would lose the user's work.
 	unsaved() bool
@@ -81,10 +88,32 @@ type mode interface {
 	// pausesFor reports whether the simulation should pause because of newly detected invariant violations (added).
 	// earlier holds the violations that were already known.
 	pausesFor(earlier, added []session.Violation) bool
+
+	// blocksTime returns the reason why the "next" key may not advance time, or "".
+	blocksTime() string
+
+	// undoChoice reverts a step that the mode took for the user, and reports whether there was one.
+	undoChoice() bool
+
+	// runAfterMove is called after an external client has acted on the user's behalf.
+	runAfterMove()
+
+	// leaveHome switches from the home screen to free play with the same cluster. It does nothing in other modes.
+	leaveHome()
+
+	// texts returns the mode's own texts on the screen, in which the glossary looks for terms.
+	texts() []string
+
+	// page returns the text and choices of a guided mode, for the web page and screen readers.
+	page() screentext.Page
+
+	// lessonTitle returns the title of a guided mode, without the step.
+	lessonTitle() string
 }
 
-// controllers returns all controllers in the order in which their hooks are called. The driver is last so that its
-// caption overrides the banner text set by the others.
-func (a *App) controllers() [5]controller {
-	return [...]controller{&a.server, a.mode, &a.twin, &a.web, &a.driver}
+// traits are the properties in which a mode differs from free play.
+type traits struct {
+	home       bool // the menu is part of the screen, and the cluster is only a backdrop
+	guided     bool // the mode has its own text and counts the user's commands
+	servesGRPC bool // the user acts through etcdctl in another terminal
 }

@@ -3,11 +3,9 @@ package tui
 import (
 	"slices"
 
-	"etcdscope/cluster/clock"
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/cue"
-	"etcdscope/cluster/session"
 	"etcdscope/cluster/transport"
-	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/dialog"
@@ -25,10 +23,11 @@ type panel struct {
 
 func newPanel() panel { return panel{Screen: screen.New(views.All()...)} }
 
-// display tracks the current view and selection, and builds the screen's input.
+// display tracks the current view and selection.
 type display struct {
-	app  *App
-	main panel
+	*runs
+	main  panel
+	right panel // the twin's panel
 
 	selection view.Selection
 	causes    []uint64 // highlighted causal chain, in ascending order
@@ -50,8 +49,8 @@ func (d *display) deselect() { d.selection, d.causes = view.Selection{}, nil }
 // show switches to the view with the given name, which may be an alias from cue.Screens.
 func (d *display) show(name string) {
 	d.largeLogs, d.returnTo = name == cue.Logs, ""
-	if name = cue.ViewOf(name); d.app.mode.hidesView(name) {
-		d.app.notices.warn(d.app.mode.locked())
+	if name = cue.ViewOf(name); d.mode.hidesView(name) {
+		d.notices.warn(d.mode.locked())
 		return
 	}
 	d.main.Show(name)
@@ -72,7 +71,7 @@ func (d *display) cycle(step int) {
 	names := d.main.Names()
 	at := slices.Index(names, d.main.Current())
 	for range names {
-		if at = (at + step + len(names)) % len(names); !d.app.mode.hidesView(names[at]) {
+		if at = (at + step + len(names)) % len(names); !d.mode.hidesView(names[at]) {
 			d.show(names[at])
 			return
 		}
@@ -80,7 +79,7 @@ func (d *display) cycle(step int) {
 }
 
 func (d *display) toggleInspector() {
-	p := d.app.twin.focusedPanel()
+	p := d.focusedPanel()
 	p.Inspect(!p.Inspecting())
 }
 
@@ -98,7 +97,7 @@ func (d *display) toggleMember() {
 
 // openList opens a dialog that lists the views.
 func (d *display) openList() {
-	look := &d.app.look
+	look := &d.look
 	list := &dialog.List{Title: look.t("notice.views"), Reopen: d.openList}
 	for i, name := range d.main.Names() {
 		if name == d.main.Current() {
@@ -108,12 +107,12 @@ func (d *display) openList() {
 			Name: look.t("view." + name + ".tab"), Note: look.t("view-summary." + name), Do: func() { d.show(name) },
 		})
 	}
-	d.app.dialogs.Open(list)
+	d.dialogs.Open(list)
 }
 
 // back undoes the most recent step of navigation and reports whether there was one.
 func (d *display) back() bool {
-	switch p := d.app.twin.focusedPanel(); {
+	switch p := d.focusedPanel(); {
 	case p.Inspecting():
 		p.Inspect(false)
 	case d.returnTo != "":
@@ -129,7 +128,7 @@ func (d *display) back() bool {
 
 // member returns the selected member, or raft.None if that member does not exist in the run that has the focus.
 func (d *display) member() raft.ID {
-	if int(d.selection.Member) > len(d.app.twin.focused().View().Members) {
+	if int(d.selection.Member) > len(d.focused().View().Members) {
 		return raft.None
 	}
 	return d.selection.Member
@@ -141,73 +140,41 @@ func (d *display) selectMember(id raft.ID) {
 
 // message returns the selected message if it is still in flight, or nil.
 func (d *display) message() *transport.InFlight {
-	flights := d.app.session.View().InFlight
+	flights := d.session.View().InFlight
 	if i := slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID == d.selection.Message }); i >= 0 {
 		return &flights[i]
 	}
 	return nil
 }
 
-// perform performs an action requested by a view.
-func (d *display) perform(action view.Action) {
-	a := d.app
-	if action.Select != nil {
-		d.selection = *action.Select
-	}
-	if action.Copy != "" {
-		a.effects.clipboard = action.Copy
-		a.notices.info(a.look.t("notice.copied"))
-	}
-	if action.Seek != 0 {
-		a.clock.endPlayback()
-		a.exec.byKey(func() { a.exec.run(a.twin.seekCommand(action.Seek)) })
-	}
-	if action.Command != "" {
-		a.exec.run(action.Command)
-	}
-}
-
-// fill rebuilds the input of p from session s at time now.
-func (d *display) fill(p *panel, s *session.Session, now clock.Time) *screen.Input {
-	a, v := d.app, s.View()
-	p.in = screen.Input{
-		Input: view.Input{
-			Instant: explain.Instant{
-				View: v, Now: max(now, v.At), Pos: s.Pos(), Event: s.Event, Paused: !a.clock.animating(),
-			},
-			End: s.End(), Oldest: s.Oldest(), Causes: d.causes, Selection: d.selection,
-			Theme: &a.look.theme, Lang: a.look.lang, Names: a.mode.clientNames(),
-			ReducedMotion: a.opt.ReducedMotion, Projector: d.projector, LargeLogs: d.largeLogs,
-			Targets: p.in.Targets,
-		},
-		Status: screen.Status{
-			Title: a.title, Speed: a.clock.speed.String(),
-			Invariants: s.InvariantCount(), Violations: len(firstViolations(s)),
-		},
-		Marks: s.Marks(), Branches: s.Branches(),
-	}
-	if bp := a.clock.breakpoint; bp != nil {
-		p.in.Status.Breakpoint = bp.Source
-	}
-	return &p.in
-}
-
-// input returns the input of the main screen for the current frame.
-func (d *display) input() *screen.Input {
-	a := d.app
-	s, now := a.clock.shownSession()
-	in := d.fill(&d.main, s, now)
-	in.Violation = a.mode.featured(s.Violations())
-	for _, c := range a.controllers() {
-		c.decorate(in)
-	}
-	if e := a.explainer.current(); e != nil && !e.right {
-		e.decorate(in)
-	}
-	return in
-}
-
 // BannerText returns the banner's sentence about the current situation in the given language.
 func (a *App) BannerText(l i18n.Lang) string {
 	return a.display.main.Sentence(l, a.display.main.in.Names)
+}
+
+func (d *display) focusedPanel() *panel {
+	if d.rightFocused {
+		return &d.right
+	}
+	return &d.main
+}
+
+// panelAt focuses and returns the panel that is drawn in column x.
+func (d *display) panelAt(x int) *panel {
+	if d.hasTwin() && !d.narrow() {
+		d.rightFocused = x >= d.w/2
+	}
+	return d.focusedPanel()
+}
+
+// selectedRequest returns the selected client request, or nil.
+func (d *display) selectedRequest() *api.Op {
+	if s := d.selection; s.Kind == view.Request {
+		for _, op := range slices.Backward(d.focused().View().Ops) {
+			if op.ID == s.Op {
+				return op
+			}
+		}
+	}
+	return nil
 }

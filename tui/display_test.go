@@ -16,7 +16,7 @@ func TestKeyBarKeepsTheEssentials(t *testing.T) {
 			s.write("show "+name).size(width, 24)
 			bar := splitLines(s.text())[23]
 			want := []string{"> tick", ": command", "? help"}
-			if hints := (keyBar{s.m}).hints(); width >= 80 && (name != cue.Cluster || width >= 120) {
+			if hints := s.m.keyBar.hints(); width >= 80 && (name != cue.Cluster || width >= 120) {
 				want = append(want, hints[0].Label+" "+hints[0].Text)
 			}
 			for _, offer := range want {
@@ -55,7 +55,7 @@ func TestViewsAreReachable(t *testing.T) {
 	}
 	s = open(t, Options{Sandbox: true, View: "keys", Member: 2, Projector: true}, 120, 40)
 	shows(cue.Revisions)
-	if in := s.m.display.input(); !in.Projector || in.Selection.Member != 2 || s.press("z").m.display.input().Projector {
+	if in := s.m.composer.input(); !in.Projector || in.Selection.Member != 2 || s.press("z").m.composer.input().Projector {
 		t.Error("the options or z do not reach the screen")
 	}
 }

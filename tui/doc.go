@@ -1,8 +1,17 @@
 // Package tui implements the interactive program, which draws a session and translates key presses into commands.
 //
-// An [App] routes input and assembles frames. It delegates to components, each in its own file: the display (current
-// view and selection), the clock (maps wall time to virtual time), the executor (runs commands), the key map, the
-// prompt, the notices and the explainer (the "why?" key).
+// An [App] routes input and assembles frames. The work is done by components, each in its own file, which form layers:
+//
+//	ui         the window: appearance, notices, dialogs and the prompt
+//	runs       the session, the mode that owns it, and its twin
+//	display    the current view and the selection
+//	playClock  the mapping from wall time to virtual time
+//	composer   the input of the screen, built from the preceding layers
+//	executor   command lines and their results
+//	features   faults, messages, requests, history, the explainer and others; each implements some keys and commands
+//
+// A component holds the components that it uses; App.connect lists them all. A lower layer reaches a higher one only
+// through the hooks of a controller. Only lessons and the menu refer to the App, because they replace its session.
 //
 // Mode-specific behavior is implemented by controllers; see controller.go. The session is owned by exactly one mode:
 // free play, the home screen or a lesson. Additional controllers implement twin runs, the gRPC server, the web page and

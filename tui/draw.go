@@ -1,11 +1,6 @@
 package tui
 
 import (
-	"slices"
-
-	"etcdscope/lessons/explain"
-	"etcdscope/lessons/i18n"
-	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
 )
@@ -15,8 +10,6 @@ const (
 	MinWidth  = 40
 	MinHeight = 20
 )
-
-func (a *App) tooSmall() bool { return a.w < MinWidth || a.h < MinHeight }
 
 // Resize sets the size of the frame in cells.
 func (a *App) Resize(w, h int) { a.w, a.h, a.dirty = w, h, true }
@@ -31,11 +24,6 @@ func (a *App) Frame() *frame.Frame {
 		a.dirty = false
 	}
 	return a.frame
-}
-
-// canvas returns the drawing context for dialogs.
-func (a *App) canvas() *dialog.Screen {
-	return &dialog.Screen{Frame: a.frame, Theme: &a.look.theme, Lang: a.look.lang}
 }
 
 func (a *App) draw() {
@@ -53,7 +41,7 @@ func (a *App) draw() {
 		text := a.look.t("screen.too-small", "least", MinWidth, "high", MinHeight, "w", a.w, "h", a.h)
 		f.TextWrap(all, a.look.theme.Text, text)
 		return
-	case a.web.externalText:
+	case a.externalText:
 		a.drawScreen(all)
 		return
 	}
@@ -68,16 +56,16 @@ func (a *App) draw() {
 
 // drawScreen draws the controllers' footers and the screen above them, and returns the screen's area.
 func (a *App) drawScreen(r frame.Rect) frame.Rect {
-	for _, c := range a.controllers() {
+	for _, c := range a.controllers {
 		r = c.drawFooter(r)
 	}
-	if l := a.lesson(); l == nil || !l.usesGRPC() {
+	if !a.mode.traits().servesGRPC {
 		r = a.drawDeviation(r)
 	}
-	if a.twin.active() {
+	if a.hasTwin() {
 		a.twin.draw(r)
 	} else {
-		a.display.main.Draw(a.frame, r, a.display.input())
+		a.display.main.Draw(a.frame, r, a.composer.input())
 	}
 	return r
 }
@@ -85,7 +73,7 @@ func (a *App) drawScreen(r frame.Rect) frame.Rect {
 // drawLastRow draws the key bar or the prompt's help into row, the last row of the window. It also draws the prompt
 // over the last row of body, and any notice over the last rows of screenArea, where the notice cannot hide the footers.
 func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
-	row, hasKeys := a.driver.drawKeyBar(row)
+	row, hasKeys := a.driver.drawKeyBar(a.frame, row, a.prompt.Open || a.dialogs.Top() != nil)
 	if a.prompt.Open {
 		_, line := body.SplitBottom(1)
 		a.frame.Clear(line, a.look.theme.Text)
@@ -95,7 +83,7 @@ func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
 	}
 	title := a.look.t("screen.response")
 	// The box with the response may cover the lesson text, so the box's title tells the user how to close the box.
-	if l := a.lesson(); l != nil && l.usesGRPC() {
+	if a.mode.traits().servesGRPC {
 		title = a.look.t("lesson-page.answer-closes")
 	}
 	if a.opt.Buttons { // there is no key bar, so notices may use the last row
@@ -108,7 +96,7 @@ func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
 	case a.opt.Buttons:
 		a.frame.TextIn(row.Inset(1, 0), frame.Left, a.look.theme.Text, a.web.outcome())
 	case hasKeys:
-		keyBar{a}.draw(row)
+		a.keyBar.draw(row)
 	}
 }
 
@@ -121,30 +109,9 @@ func dialogArea(body frame.Rect) frame.Rect {
 	return body
 }
 
-// deviation returns a sentence that describes the settings in which the run differs from etcd, or "" if there are none.
-// The sentence lists as many disabled rules as fit in width cells. For twin runs it lists only rules disabled in both.
-func (a *App) deviation(width int) string {
-	s := a.twin.focused()
-	if a.clock.player.Playing() {
-		s = a.clock.player.Session()
-	}
-	d := explain.DeviationFromEtcd(s.View())
-	if a.twin.active() {
-		left, right := a.session.View().Config, a.twin.run.Right().View().Config
-		d.DisabledRules = slices.DeleteFunc(d.DisabledRules,
-			func(rule string) bool { return left.On(rule) || right.On(rule) })
-	}
-	for n := len(d.DisabledRules); n > 1; n-- {
-		if text := i18n.Deviation(a.look.lang, d, n); frame.Width(text) <= width {
-			return text
-		}
-	}
-	return i18n.Deviation(a.look.lang, d, 1)
-}
-
 // drawDeviation draws the warning about non-etcd settings in the last rows of r and returns the remaining area.
 func (a *App) drawDeviation(r frame.Rect) frame.Rect {
-	text := a.deviation(r.W - 2)
+	text := a.composer.deviation(r.W - 2)
 	if text == "" {
 		return r
 	}

@@ -36,7 +36,6 @@ func (a *App) SetDriver(d *Driver) { a.driver.Driver, a.dirty = d, true }
 type driverController struct {
 	noHooks
 	*Driver
-	app *App
 }
 
 func (c *driverController) active() bool    { return c.Driver != nil }
@@ -96,13 +95,13 @@ func (c *driverController) decorate(in *screen.Input) {
 
 // drawKeyBar lets the driver draw in the last row by calling Driver.KeyBar. It returns the area left for the App's own
 // key bar and reports whether to draw that key bar. If the driver uses the whole row, the App's key bar is drawn only
-// while the prompt or a dialog is open.
-func (c *driverController) drawKeyBar(row frame.Rect) (rest frame.Rect, shown bool) {
+// if modal is set, which means that the prompt or a dialog is open.
+func (c *driverController) drawKeyBar(f *frame.Frame, row frame.Rect, modal bool) (rest frame.Rect, shown bool) {
 	if !c.active() || c.KeyBar == nil {
 		return row, true
 	}
-	if rest = c.KeyBar(c.app.frame, row); rest.Empty() {
-		return row, c.app.prompt.Open || c.app.dialogs.Top() != nil
+	if rest = c.KeyBar(f, row); rest.Empty() {
+		return row, modal
 	}
 	return rest, true
 }

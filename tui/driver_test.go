@@ -13,7 +13,7 @@ func TestDriverMatchesTerminal(t *testing.T) {
 	led.m.SetDriver(&Driver{})
 	live.m.SetDriver(&Driver{})
 	show := func() {
-		live.m.clock.tick(live.at)
+		live.m.tick(live.at)
 		live.m.Frame()
 	}
 	frames := 0

@@ -53,7 +53,7 @@ func (l *EventLoop) Key(key string) {
 }
 
 // Paste queues pasted text.
-func (l *EventLoop) Paste(text string) { l.input(func(a *App) { a.prompt.paste(text) }) }
+func (l *EventLoop) Paste(text string) { l.input(func(a *App) { a.reader.paste(text) }) }
 
 // Click queues a click on the cell (x, y).
 func (l *EventLoop) Click(x, y int) { l.input(func(a *App) { a.Click(x, y) }) }
@@ -119,7 +119,7 @@ func (l *EventLoop) Run(a *App, f Frontend) (err error) {
 	for {
 		l.drain()
 		if at, due := a.clock.nextTick(); due && !time.Now().Before(at) {
-			a.clock.tick(time.Now())
+			a.tick(time.Now())
 		}
 		if a.Done() || l.quitting.Load() {
 			return nil
@@ -161,7 +161,7 @@ func (l *EventLoop) handle(t task) {
 		a.effects.clip = nil
 		go func() {
 			file, err := record(*clip)
-			l.Do(func(a *App) { history{a}.recorded(file, err) })
+			l.Do(func(a *App) { a.history.recorded(file, err) })
 		}()
 	}
 }
@@ -184,11 +184,11 @@ func (l *EventLoop) staleRepeat(t task) bool {
 func (l *EventLoop) render() {
 	a, now := l.app, time.Now()
 	recent := now.Sub(l.shownAt) < a.clock.frameTime()
-	if !a.dirty || a.w == 0 || recent && !l.urgent && (!l.inbox.empty() || a.server.active()) {
+	if !a.dirty || a.w == 0 || recent && !l.urgent && (!l.inbox.empty() || a.isServing()) {
 		return
 	}
 	l.urgent, l.shownAt = false, now
-	if f := a.Frame(); l.shown == nil || a.web.externalText || a.opt.Buttons || !f.Equal(l.shown) {
+	if f := a.Frame(); l.shown == nil || a.externalText || a.opt.Buttons || !f.Equal(l.shown) {
 		l.show(f.Resized(f.Size()), now)
 	}
 }
@@ -203,7 +203,7 @@ func (l *EventLoop) wait(ready <-chan struct{}) {
 	a := l.app
 	l.endSlice()
 	at, due := a.clock.nextTick()
-	if heldBack := l.shownAt.Add(a.clock.frameTime()); a.server.active() && a.dirty && a.w > 0 && heldBack.Before(at) {
+	if heldBack := l.shownAt.Add(a.clock.frameTime()); a.isServing() && a.dirty && a.w > 0 && heldBack.Before(at) {
 		at = heldBack
 	}
 	remaining := time.Until(at)

@@ -1,11 +1,10 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 
-	"etcdscope/cluster/api"
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/fault"
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/state"
@@ -14,7 +13,6 @@ import (
 	"etcdscope/lessons/i18n/manual"
 	"etcdscope/mvcc/auth"
 	"etcdscope/tui/twin"
-	"etcdscope/tui/view"
 )
 
 // defaultEventBudget limits one command to about a second of work while there is no EventLoop to interrupt it.
@@ -22,16 +20,22 @@ const defaultEventBudget = 300_000
 
 // executor runs lines of the command language and shows their results.
 type executor struct {
-	app         *App
+	*runs
+	display   *display
+	clock     *playClock
+	responses *responses
+
 	eventBudget int    // maximum number of events per command; 0 for no limit
 	current     string // the running command line if it is interruptible, or ""
 	fromKey     bool   // whether a key or a click issued the command
 
-	responses responses
-	batch     []issued // commands issued by the last key press; undo reverts them together
+	batch []issued // commands issued by the last key press; undo reverts them together
 }
 
-func (x *executor) reset() { x.responses, x.batch = responses{}, nil }
+func (x *executor) reset() {
+	x.responses.reset()
+	x.batch = nil
+}
 
 // byKey calls f and marks the commands that f runs as issued by a key rather than typed.
 func (x *executor) byKey(f func()) {
@@ -49,27 +53,20 @@ func (x *executor) run(line string) {
 
 // dispatch parses a command line and passes it to a controller or to the current mode.
 func (x *executor) dispatch(line string) {
-	a := x.app
-	call, err := twin.Parse(a.twin.run, a.session, line)
+	call, err := twin.Parse(x.twinRun, x.session, line)
 	switch {
 	case err != nil:
 		x.reject(line, err)
 	case call == nil: // the line is a comment
-		a.notices.info(":" + line)
-	case call.Action == command.Help && call.Spec.Name != "help": // "rule" without arguments
-		faults{a}.openRules()
-	case call.Action == command.Share && a.opt.SiteURL != "":
-		history{a}.share()
-	case call.Action == command.Follow:
-		x.follow(call)
+		x.notices.info(":" + line)
 	default:
-		for _, c := range a.controllers() {
+		for _, c := range x.controllers {
 			if c.beforeCommand(line, call) {
 				return
 			}
 		}
 		x.execute(line, call)
-		for _, c := range a.controllers() {
+		for _, c := range x.controllers {
 			c.afterCommand()
 		}
 	}
@@ -77,33 +74,29 @@ func (x *executor) dispatch(line string) {
 
 // execute runs a call in the current mode.
 func (x *executor) execute(line string, call *command.Call) {
-	a := x.app
-	before := faults{a}.unsyncedMembers()
-	result, err := a.mode.run(call)
+	before := x.unsyncedMembers()
+	result, err := x.mode.run(call)
 	switch call.Action {
 	case command.Step, command.Back, command.TickForward, command.TickBack, command.Next, command.Previous, command.Goto,
 		command.RunFor, command.RunUntil, command.SwitchBranch:
-		a.clock.running = false // pause so that the user can inspect the new position
+		x.clock.running = false // pause so that the user can inspect the new position
 	case command.Recreate, command.Load: // the cluster was replaced
 		x.reset()
-		a.display.deselect()
-		a.clock.breakpoint = nil
+		x.display.deselect()
+		x.clock.breakpoint = nil
 	}
-	a.notices.clear()
-	a.clock.sync()
+	x.notices.clear()
+	x.clock.sync()
 	switch {
 	case err != nil && call.Spec.Group == "time":
-		a.notices.report(err)
+		x.notices.report(err)
 	case err != nil:
 		x.reject(line, err)
-	case call.Action == command.Glossary:
-		glossaryLookup{a}.define(call.Name)
-	case call.Action == command.Requests:
-		a.display.jump(cue.Clients, a.explainer.notableRequest())
+	case slices.ContainsFunc(x.controllers, func(c controller) bool { return c.showResult(call) }):
 	case call.Action == command.Show:
-		a.display.show(call.Name)
+		x.display.show(call.Name)
 	case call.Action == command.Help:
-		x.print(line, manual.Explain(a.look.lang, call.Name))
+		x.print(line, manual.Explain(x.look.lang, call.Name))
 	default:
 		x.printResult(line, &result, before)
 	}
@@ -112,74 +105,46 @@ func (x *executor) execute(line string, call *command.Call) {
 // printResult shows the result of a command. If fsync is disabled, unsynced holds the members' states from before the
 // command; otherwise unsynced is nil.
 func (x *executor) printResult(line string, result *reply.Result, unsynced []*state.MemberView) {
-	a := x.app
-	x.print(line, i18n.Result(a.look.lang, result))
-	e := a.session.Event(a.session.Pos())
+	x.print(line, i18n.Result(x.look.lang, result))
+	e := x.session.Event(x.session.Pos())
 	if e != nil && e.HasChange(fault.PowerLost) {
 		// Unsynced data may survive a power loss because the disk happened to flush it. Tell the user that this is not
 		// guaranteed.
-		if survivors := explain.UnsyncedSurvivors(unsynced, faults{a}.unsyncedMembers()); len(survivors) > 0 {
-			a.notices.info(a.look.t("result-more.lucky-disk", "members", i18n.Members(a.look.lang, survivors)))
+		if survivors := explain.UnsyncedSurvivors(unsynced, x.unsyncedMembers()); len(survivors) > 0 {
+			x.notices.info(x.look.t("result-more.lucky-disk", "members", i18n.Members(x.look.lang, survivors)))
 		}
 	}
-	if asked := x.responses.etcdctl.Track(e); asked != (api.OpRange{}) && !(x.fromKey && a.web.trackRequest()) {
-		x.responses.await(asked, x.fromKey)
-	}
-	x.showResponses()
+	x.responses.track(e, x.fromKey)
+	x.responses.show()
 }
-
-func (x *executor) showResponses() { x.responses.show(x.app.session.View(), &x.app.notices, x.app.w) }
 
 // reject shows the error of a failed command line. Commands execute in the left run of a twin pair, so if the right run
 // has the focus, the message states that the error comes from the left run.
 func (x *executor) reject(line string, err error) {
-	a := x.app
-	a.notices.report(err)
-	if x.fromKey && a.twin.focused() != a.session {
-		a.notices.warn(i18n.RejectedInRun(a.look.lang, auth.Redact(line), false) + a.notices.text)
+	x.notices.report(err)
+	if x.fromKey && x.focused() != x.session {
+		x.notices.warn(i18n.RejectedInRun(x.look.lang, auth.Redact(line), false) + x.notices.text)
 	}
-}
-
-// follow shows the critical path of a request in the clients view. In a twin run it looks the request up in the run
-// that has the focus, because the other run may not have that request.
-func (x *executor) follow(call *command.Call) {
-	a := x.app
-	s := a.twin.focused()
-	result, err := s.Run(call)
-	a.notices.clear()
-	if err != nil {
-		a.notices.report(err)
-		return
-	}
-	a.display.jump(cue.Clients, requestSelection(s.View().FindOp(result.Text)))
-}
-
-func requestSelection(op *api.Op) view.Selection {
-	if op == nil {
-		return view.Selection{}
-	}
-	return view.Selection{Kind: view.Request, Op: op.ID}
 }
 
 // print shows a command's output as a notice if the output fits, and otherwise in a dialog. If there is no output,
 // print shows the command line itself.
 func (x *executor) print(line, output string) {
-	a := x.app
 	line, output = auth.Redact(line), strings.TrimRight(output, "\n")
 	multiline := strings.Contains(output, "\n")
 	switch {
 	// Do not replace a notice that the command triggered: the notice matters more than one line of output.
-	case a.notices.text != "" && !multiline:
+	case x.notices.text != "" && !multiline:
 		return
 	case output == "":
-		a.notices.info(":" + line)
-	case multiline, !fitsRow(output, a.w):
-		a.showText(line, output)
+		x.notices.info(":" + line)
+	case multiline, !fitsRow(output, x.w):
+		x.showText(line, output)
 		return
 	default:
-		a.notices.info(output)
+		x.notices.info(output)
 	}
-	a.notices.echo = x.fromKey
+	x.notices.echo = x.fromKey
 }
 
 // Execute executes a command line with no limit on the number of simulated events, and returns any error instead of
@@ -198,8 +163,17 @@ func (a *App) Execute(line string) error {
 func (a *App) ExecuteAndPlay(line string) error {
 	from := a.session.Pos()
 	err := a.Execute(line)
-	if err == nil && !a.twin.active() {
+	if err == nil && !a.hasTwin() {
 		a.clock.playFrom(from)
 	}
 	return err
+}
+
+// unsyncedMembers returns the members of whichever run (the session or its twin) has fsync disabled, or nil if neither
+// has.
+func (x *executor) unsyncedMembers() []*state.MemberView {
+	if s := x.twinRun.WithoutFsync(x.session); s != nil {
+		return slices.Clone(s.View().Members)
+	}
+	return nil
 }

@@ -8,62 +8,60 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
-	"etcdscope/lessons/explain/trace"
 	"etcdscope/raft"
-	"etcdscope/tui/dialog"
+	"etcdscope/tui/screen"
 	"etcdscope/tui/view"
 )
 
 // explainer chooses the subject of the "why?" key and opens the explanation.
-type explainer struct{ app *App }
+type explainer struct {
+	noHooks
+	*runs
+	display   *display
+	clock     *playClock
+	composer  *composer
+	exec      *executor
+	responses *responses
+	keys      *keyMap
 
-// current returns the open explanation, or nil. An explanation covered by the glossary counts as open.
-func (x *explainer) current() *explanation {
-	for _, d := range slices.Backward(x.app.dialogs) {
-		if e, ok := d.(*explanation); ok || !dialog.IsGlossary(d) {
-			return e
-		}
-	}
-	return nil
+	forwardKey func(key string) // processes a key that closed an explanation
 }
 
-// close closes the explanation if it is the top dialog.
-func (x *explainer) close() {
-	if _, ok := x.app.dialogs.Top().(*explanation); ok {
-		x.app.dialogs.Close()
+func (x *explainer) decorate(in *screen.Input) {
+	if e := x.explanation(); e != nil && !e.right {
+		e.decorate(in)
 	}
 }
 
 // why opens an explanation. Its subject is the first of these that exists: a stalled request from an external client,
 // the selected object, or the situation that the banner describes.
 func (x *explainer) why() {
-	a := x.app
-	a.clock.endPlayback()
-	if a.twin.explainsRight() {
-		in := a.twin.rightInput()
-		a.twin.right.Update(in)
+	x.clock.endPlayback()
+	if x.explainsRight() {
+		in := x.composer.rightInput()
+		x.display.right.Update(in)
 		x.open(&explanation{right: true}, in.Instant, in.Situation)
 		return
 	}
-	if stall := a.server.listeners.Stalled(); stall != nil {
+	if stall := x.listeners.Stalled(); stall != nil {
 		if e := x.openAt(stall.Event); e != nil {
 			e.stall, e.why.Cause = stall, stall.Event
 			return
 		}
 	}
-	in := a.display.input()
-	a.display.main.Update(in)
+	in := x.composer.input()
+	x.display.main.Update(in)
 	instant, subject := in.Instant, in.Situation
 	if id := x.pastEvent(&instant, &subject); id != 0 && x.openAt(id) != nil {
 		return
 	}
-	e, selected := &explanation{}, a.display.selection
-	switch flight := a.display.message(); {
+	e, selected := &explanation{}, x.display.selection
+	switch flight := x.display.message(); {
 	case flight != nil:
 		subject, e.checklist = explain.MessageSituation(instant.View, flight.Message), voteChecklist(instant.View, flight)
 	case selected.Kind == view.Entry:
 		e.checklist = commitChecklist(instant.View, selected.Member, selected.Index)
-	case selected.Member != raft.None && subject.Event == 0 && (!a.opt.Buttons || subject.Kind == explain.Leading):
+	case selected.Member != raft.None && subject.Event == 0 && (!x.opt.Buttons || subject.Kind == explain.Leading):
 		// Prefer explaining a recent event to explaining the selected member. On the web page, users select a member
 		// only to apply a button to it, so there any situation other than a stable leader is also preferred.
 		subject = explain.MemberSituation(instant.View, selected.Member)
@@ -73,16 +71,15 @@ func (x *explainer) why() {
 
 // pastEvent returns the ID of the past event to explain, or 0 to explain the current state.
 func (x *explainer) pastEvent(now *explain.Instant, banner *explain.Situation) uint64 {
-	a := x.app
-	switch s := a.display.selection; {
-	case s.Kind == view.Event, s.Kind == view.Message && a.display.message() == nil:
+	switch s := x.display.selection; {
+	case s.Kind == view.Event, s.Kind == view.Message && x.display.message() == nil:
 		return s.Event
 	case s.Kind == view.Request:
-		if op := x.selectedRequest(); op != nil && op.State != api.OpPending {
+		if op := x.display.selectedRequest(); op != nil && op.State != api.OpPending {
 			return explain.DecidingEvent(now, op)
 		}
 	}
-	if op := a.web.trackedRequest(); op != nil {
+	if op := x.responses.buttonRequest(); op != nil {
 		if id := explain.DecidingEvent(now, op); x.isLatestChange(id, banner) {
 			return id
 		}
@@ -96,8 +93,8 @@ func (x *explainer) isLatestChange(id uint64, banner *explain.Situation) bool {
 	if banner.Kind != explain.Partitioned && banner.Kind != explain.Leading {
 		return false
 	}
-	for at := x.app.session.Pos(); at > id; at-- {
-		if e := x.app.session.Event(at); e == nil || e.Kind == event.UserCommand {
+	for at := x.session.Pos(); at > id; at-- {
+		if e := x.session.Event(at); e == nil || e.Kind == event.UserCommand {
 			return false
 		}
 	}
@@ -105,25 +102,25 @@ func (x *explainer) isLatestChange(id uint64, banner *explain.Situation) bool {
 }
 
 func (x *explainer) open(e *explanation, at explain.Instant, subject explain.Situation) {
-	e.app = x.app
+	e.explainer = x
 	e.explain(at, subject)
-	x.app.dialogs.Open(e)
+	x.dialogs.Open(e)
 }
 
 // openAt opens and returns an explanation of the past event with the given ID. It returns nil on failure.
 func (x *explainer) openAt(id uint64) *explanation {
-	e := &explanation{app: x.app, why: explain.Explanation{Cause: id}}
-	if x.app.notices.report(e.followCause()); !e.rewound {
+	e := &explanation{explainer: x, why: explain.Explanation{Cause: id}}
+	if x.notices.report(e.followCause()); !e.rewound {
 		return nil
 	}
-	x.app.dialogs.Open(e)
+	x.dialogs.Open(e)
 	return e
 }
 
 // defaultEvent returns the ID of the selected event or, if there is none, of the last notable event of the selected
 // message or member.
 func (x *explainer) defaultEvent() uint64 {
-	s, selected := x.app.twin.focused(), x.app.display.selection
+	s, selected := x.focused(), x.display.selection
 	if selected.Event != 0 {
 		return selected.Event
 	}
@@ -133,14 +130,13 @@ func (x *explainer) defaultEvent() uint64 {
 
 // showCauses shows the sequence view with an event selected and its causal chain highlighted.
 func (x *explainer) showCauses(id uint64) {
-	a := x.app
-	causes := causalChain(a.twin.focused(), id)
+	causes := causalChain(x.focused(), id)
 	if causes == nil {
-		a.notices.warn(a.look.t("notice.no-event"))
+		x.notices.warn(x.look.t("notice.no-event"))
 		return
 	}
-	a.display.jump(cue.Sequence, view.Selection{Kind: view.Event, Event: id})
-	a.display.causes = causes
+	x.display.jump(cue.Sequence, view.Selection{Kind: view.Event, Event: id})
+	x.display.causes = causes
 }
 
 // causalChain returns the IDs of an event and its causes in ascending order, or nil if there is no such event.
@@ -159,7 +155,7 @@ func causalChain(s *session.Session, id uint64) []uint64 {
 
 // violations returns the first violation of each invariant. In a twin run, it uses the run being explained.
 func (x *explainer) violations() []session.Violation {
-	return firstViolations(x.app.twin.explainedRun())
+	return firstViolations(x.explainedRun())
 }
 
 // firstViolations returns the first violation of each invariant.
@@ -174,7 +170,7 @@ func firstViolations(s *session.Session) (first []session.Violation) {
 
 // featuredIndex returns the position, in the slice all, of the violation that the banner reports, or 0.
 func (x *explainer) featuredIndex(all []session.Violation) int {
-	name := x.app.mode.featured(all).Name
+	name := x.mode.featured(all).Name
 	return max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == name }))
 }
 
@@ -182,11 +178,11 @@ func (x *explainer) explainFeatured() { x.explainViolation(x.featuredIndex(x.vio
 
 // explainViolation opens an explanation of the i-th violation. The index wraps around.
 func (x *explainer) explainViolation(i int) {
-	a, all := x.app, x.violations()
+	all := x.violations()
 	i %= len(all)
-	instant, right := a.display.input().Instant, a.twin.explainsRight()
+	instant, right := x.composer.input().Instant, x.explainsRight()
 	if right {
-		instant = a.twin.rightInput().Instant
+		instant = x.composer.rightInput().Instant
 	}
 	instant.Violation = all[i]
 	subject := explain.Situation{Kind: explain.InvariantViolated, Violation: all[i], Event: all[i].Event}
@@ -194,59 +190,8 @@ func (x *explainer) explainViolation(i int) {
 }
 
 func (x *explainer) noViolation() string {
-	if len(x.app.twin.explainedRun().Violations()) == 0 {
-		return x.app.look.t("screen.no-violation")
+	if len(x.explainedRun().Violations()) == 0 {
+		return x.look.t("screen.no-violation")
 	}
 	return ""
-}
-
-// selectedRequest returns the selected client request, or nil.
-func (x *explainer) selectedRequest() *api.Op {
-	if s := x.app.display.selection; s.Kind == view.Request {
-		for _, op := range slices.Backward(x.app.twin.focused().View().Ops) {
-			if op.ID == s.Op {
-				return op
-			}
-		}
-	}
-	return nil
-}
-
-// follow shows the critical path of the selected request, or else of the newest write.
-func (x *explainer) follow() {
-	if op := x.selectedRequest(); op != nil {
-		x.app.display.jump(cue.Clients, requestSelection(op))
-		return
-	}
-	x.app.exec.run("follow")
-}
-
-// slowWrite reports whether the latest write is still pending, or whether that write or another recent one was slow.
-func (x *explainer) slowWrite() bool {
-	v := x.app.twin.focused().View()
-	op := v.FindWrite("")
-	return op != nil && (op.State == api.OpPending || v.IsSlow(op) || v.SlowOutlier(op) != nil)
-}
-
-// lastStaleRead returns the newest of the recent reads that returned an old value, or nil.
-func (x *explainer) lastStaleRead() *api.Op {
-	const recent = 16
-	v := x.app.twin.focused().View()
-	for _, op := range slices.Backward(v.Ops[max(0, len(v.Ops)-recent):]) {
-		if trace.Classify(v, op) >= trace.StaleSerializable {
-			return op
-		}
-	}
-	return nil
-}
-
-func (x *explainer) staleRead() bool { return x.lastStaleRead() != nil }
-
-// notableRequest returns a selection of a recent stale read or, if there is none, of the latest request.
-func (x *explainer) notableRequest() view.Selection {
-	op := x.lastStaleRead()
-	if ops := x.app.twin.focused().View().Ops; op == nil && len(ops) > 0 {
-		op = ops[len(ops)-1]
-	}
-	return requestSelection(op)
 }

@@ -22,7 +22,7 @@ import (
 // cause of the current subject, and the view then shows the cluster at the time of that cause.
 type explanation struct {
 	dialog.NoClick
-	app     *App
+	*explainer
 	instant explain.Instant // the point in time that is explained
 	why     explain.Explanation
 	causes  []uint64 // causal chain of the explained event, in ascending order
@@ -34,18 +34,19 @@ type explanation struct {
 	checklist checklist      // conditions that replace the evidence, or nil
 }
 
-func (e *explanation) session() *session.Session {
+// run returns the run that is explained.
+func (e *explanation) run() *session.Session {
 	if e.right {
-		return e.app.twin.run.Right()
+		return e.twinRun.Right()
 	}
-	return e.app.session
+	return e.session
 }
 
 // explain sets the subject and computes its explanation and causal chain.
 func (e *explanation) explain(at explain.Instant, subject explain.Situation) {
 	e.instant = at
 	e.why = explain.Explain(&e.instant, &subject)
-	e.causes = causalChain(e.session(), e.event())
+	e.causes = causalChain(e.run(), e.event())
 }
 
 // event returns the ID of the event whose causal chain is highlighted.
@@ -53,7 +54,7 @@ func (e *explanation) event() uint64 {
 	if id := cmp.Or(e.why.Situation.Event, e.why.Cause); id != 0 {
 		return id
 	}
-	return e.app.explainer.defaultEvent()
+	return e.defaultEvent()
 }
 
 // followCause moves the explanation from its current subject to the cause of that subject. To show the earlier state it
@@ -62,7 +63,7 @@ func (e *explanation) followCause() error {
 	if e.why.Cause == 0 {
 		return nil
 	}
-	s := e.session()
+	s := e.run()
 	if e.stall != nil {
 		e.why.Cause = e.stall.Cause(&e.instant, s)
 	}
@@ -88,43 +89,42 @@ func (e *explanation) Draw(*dialog.Screen, frame.Rect) {}
 // Key implements dialog.Dialog. Any key that the explanation does not handle closes the explanation and is then
 // processed as usual.
 func (e *explanation) Key(stack *dialog.Stack, key string) bool {
-	a := e.app
 	switch key {
 	case "L", "g":
 		return false
 	case "w":
-		a.notices.report(e.followCause())
+		e.notices.report(e.followCause())
 		return true
 	case "tab", "shift+tab":
-		a.press(a.keys.find(key), key)
+		e.keys.press(e.keys.find(key), key)
 		return true
 	}
 	stack.Close()
 	switch {
 	case key == "esc", key == "enter":
 	case key == "space":
-		a.clock.running = true
+		e.clock.running = true
 	case key == "W" && e.isFocused():
-		a.explainer.showCauses(e.event())
+		e.showCauses(e.event())
 	case key == "f" && e.write() != nil:
-		a.exec.run("follow " + e.write().Label())
+		e.exec.run("follow " + e.write().Label())
 	case key == "!" && e.violation > 0:
-		a.explainer.explainViolation(e.violation)
+		e.explainViolation(e.violation)
 	default:
-		a.Key(key)
+		e.forwardKey(key)
 	}
 	return true
 }
 
 // isFocused reports whether the explanation is about the run that has the focus, rather than about its twin.
-func (e *explanation) isFocused() bool { return e.session() == e.app.twin.focused() }
+func (e *explanation) isFocused() bool { return e.run() == e.focused() }
 
 // write returns the write that the explanation is about, or nil.
 func (e *explanation) write() *api.Op {
 	if e.why.Situation.Value.IsZero() || !e.isFocused() {
 		return nil
 	}
-	for _, op := range slices.Backward(e.session().View().Writes()) {
+	for _, op := range slices.Backward(e.run().View().Writes()) {
 		if explain.ValueOf(op) == e.why.Situation.Value {
 			return op
 		}
@@ -134,8 +134,7 @@ func (e *explanation) write() *api.Op {
 
 // narrate returns the explanation as text.
 func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine) {
-	a := e.app
-	names := a.mode.clientNames()
+	names := e.mode.clientNames()
 	switch {
 	case e.stall != nil:
 		text, _ := i18n.Explain(l, &e.why)
@@ -145,11 +144,11 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 	case e.checklist != nil:
 		verdict, lines := e.checklist(l)
 		return i18n.Narration{Headline: i18n.Text("screen.why").In(l), Reason: verdict}, lines
-	case !a.opt.SimpleWording || a.UserSession() == nil:
+	case !e.opt.SimpleWording || !e.inFreePlay():
 		return names.Explain(l, &e.why)
 	}
 	text, lines := names.ExplainSimply(l, &e.why)
-	pos := a.session.Pos()
+	pos := e.session.Pos()
 	if earlier := e.instant.Pos < pos || e.violation > 0 && e.instant.Violation.Event < pos; earlier && !e.right {
 		// Mark the text as describing the past; otherwise a member that has since restarted would seem to be down.
 		text.Text = i18n.Text("play.earlier")[l] + text.Text
@@ -196,14 +195,14 @@ func (e *explanation) ScreenText(_ *dialog.Stack, s *dialog.Screen) (p screentex
 
 // offers returns the key hints for the key bar.
 func (e *explanation) offers() (offers []screentext.KeyHint) {
-	look := &e.app.look
+	look := &e.look
 	add := func(key, text string) { offers = append(offers, screentext.KeyHint{Key: key, Label: key, Text: text}) }
 	if e.why.Cause != 0 {
 		add("w", look.t("screen.why-that"))
 	} else if e.write() != nil {
 		add("f", look.t("screen.follow-write"))
 	}
-	if e.violation > 0 && len(e.app.explainer.violations()) > 1 {
+	if e.violation > 0 && len(e.violations()) > 1 {
 		add("!", look.t("screen.next-violation"))
 	}
 	if e.isFocused() {

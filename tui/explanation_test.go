@@ -52,7 +52,7 @@ func TestExplanations(t *testing.T) {
 	}{{wrongSide, explain.CommitBlocked}, {overlap, explain.ConcurrentRead}, {oldLog, explain.NoLeader}} {
 		for _, lang := range i18n.Langs() {
 			s := asked(t, lang, 80, 24, test.lines...).press("w")
-			if e := s.m.explainer.current(); e.why.Situation.Kind != test.kind || len(e.why.Evidence) == 0 {
+			if e := s.m.explanation(); e.why.Situation.Kind != test.kind || len(e.why.Evidence) == 0 {
 				t.Fatalf("%v explains %v:\n%s", test.lines, e.why.Situation.Kind, s.text())
 			}
 			s.readsExplanation().size(120, 40)
@@ -64,13 +64,13 @@ func TestExplanations(t *testing.T) {
 // readsExplanation fails unless the reason and every line of the evidence are on the screen in full.
 func (s *user) readsExplanation() *user {
 	s.t.Helper()
-	e := s.m.explainer.current()
+	e := s.m.explanation()
 	text, lines := e.narrate(s.m.look.lang)
 	if !e.rewound {
 		s.reads(text.Reason)
 	}
 	s.text()
-	in := s.m.twin.focusedPanel().in
+	in := s.m.display.focusedPanel().in
 	side := frame.New(80, 40)
 	in.Side(side, side.Bounds())
 	for _, line := range lines {
@@ -108,11 +108,11 @@ func TestWhyExplainsTheSelection(t *testing.T) {
 
 	done := s.view().Ops[1]
 	s.m.display.selection = requestSelection(done)
-	if e := s.press("w").m.explainer.current(); e.instant.Pos > done.ReturnEvent || e.instant.Pos <= done.CallEvent {
+	if e := s.press("w").m.explanation(); e.instant.Pos > done.ReturnEvent || e.instant.Pos <= done.CallEvent {
 		t.Errorf("the request of events %d to %d is explained at %d", done.CallEvent, done.ReturnEvent, e.instant.Pos)
 	}
 	s.press("esc").m.display.selection = view.Selection{Kind: view.Event, Event: done.CallEvent}
-	if e := s.press("w").m.explainer.current(); e.instant.Pos != done.CallEvent {
+	if e := s.press("w").m.explanation(); e.instant.Pos != done.CallEvent {
 		t.Errorf("event %d is explained at %d", done.CallEvent, e.instant.Pos)
 	}
 
@@ -159,7 +159,7 @@ func TestExplanationKeys(t *testing.T) {
 	}
 	s.press("tab").text()
 	causes := s.m.display.main.in.Causes
-	if s.m.explainer.current() == nil || len(causes) == 0 || !slices.IsSorted(causes) {
+	if s.m.explanation() == nil || len(causes) == 0 || !slices.IsSorted(causes) {
 		t.Fatalf("after tab the explanation highlights %v:\n%s", causes, s.text())
 	}
 	s.press("shift+tab", "W").text()

@@ -20,12 +20,16 @@ import (
 // freePlay is the sandbox mode, in which all commands are allowed.
 type freePlay struct {
 	noHooks
-	app *App
+	*runs
+	clock *playClock
+	keys  *keyMap
 
 	// These fields are set only if free play continues with the cluster of a demo.
 	names     i18n.Names // client names; if set, the put key books seats as in the demo
 	invariant string     // name of the invariant that the demo was about
 }
+
+func newFreePlay(a *App) *freePlay { return &freePlay{runs: a.runs, clock: &a.clock, keys: &a.keys} }
 
 // startSandbox starts free play with a new cluster.
 func startSandbox(a *App) error {
@@ -33,14 +37,14 @@ func startSandbox(a *App) error {
 	if err != nil {
 		return err
 	}
-	a.attach(s, a.look.t("menu.sandbox-title"), &freePlay{app: a})
+	a.attach(s, a.look.t("menu.sandbox-title"), newFreePlay(a))
 	a.clock.running = true
 	return nil
 }
 
 // resumeFreePlay starts free play with Options.Session.
 func resumeFreePlay(a *App) error {
-	o, p := &a.opt, &freePlay{app: a}
+	o, p := &a.opt, newFreePlay(a)
 	if o.Buttons && slices.ContainsFunc(o.Session.View().Ops, lessons.IsSeat) { // client names are not saved in sessions
 		p.names = lessons.ClientNames(nil)
 	}
@@ -56,23 +60,31 @@ func resumeFreePlay(a *App) error {
 
 // Open closes the current session and shows s, paused, in the cluster view. The App takes ownership of s.
 func (a *App) Open(s *session.Session, title string) {
-	a.attach(s, title, &freePlay{app: a})
+	a.attach(s, title, newFreePlay(a))
 	a.prompt.Open = false
 }
 
-func (p *freePlay) run(call *command.Call) (reply.Result, error) { return p.app.session.Run(call) }
+func (p *freePlay) run(call *command.Call) (reply.Result, error) { return p.session.Run(call) }
 
 func (p *freePlay) runTo(t clock.Time) (bool, error) {
-	return p.app.session.RunTo(t, playback.MaxEventsPerFrame)
+	return p.session.RunTo(t, playback.MaxEventsPerFrame)
 }
 
 func (p *freePlay) runUntil(pred *predicate.Predicate, t clock.Time) (bool, error) {
-	s := p.app.session
+	s := p.session
 	return s.RunUntil(pred, max(t-s.Now(), clock.Microsecond))
 }
 
-func (p *freePlay) close() error             { return p.app.session.Close() }
-func (p *freePlay) unsaved() bool            { return p.app.session.Unsaved() }
+func (p *freePlay) close() error             { return p.session.Close() }
+func (p *freePlay) unsaved() bool            { return p.session.Unsaved() }
+func (p *freePlay) traits() traits           { return traits{} }
+func (p *freePlay) blocksTime() string       { return "" }
+func (p *freePlay) undoChoice() bool         { return false }
+func (p *freePlay) runAfterMove()            {}
+func (p *freePlay) leaveHome()               {}
+func (p *freePlay) texts() []string          { return nil }
+func (p *freePlay) page() screentext.Page    { return screentext.Page{} }
+func (p *freePlay) lessonTitle() string      { return "" }
 func (p *freePlay) bindings() []binding      { return nil }
 func (p *freePlay) interceptKey(string) bool { return false }
 func (p *freePlay) keyBar() []string         { return freePlayBar }
@@ -81,7 +93,7 @@ func (p *freePlay) hidesView(string) bool    { return false }
 func (p *freePlay) clientNames() i18n.Names  { return p.names }
 
 func (p *freePlay) nextPut(selected raft.ID) (string, raft.ID) {
-	v, via := p.app.session.View(), lessons.PutTarget(nil, p.app.twin.focused().View(), selected)
+	v, via := p.session.View(), lessons.PutTarget(nil, p.focused().View(), selected)
 	if p.names != nil {
 		return lessons.NextBooking(p.names, v, via), via
 	}
@@ -106,18 +118,17 @@ func (p *freePlay) pausesFor(earlier, added []session.Violation) bool {
 // drawFooter names the violated invariant in a footer, so that the violation stays visible after the banner has moved
 // on to later events.
 func (p *freePlay) drawFooter(r frame.Rect) frame.Rect {
-	a := p.app
-	all := a.session.Violations()
-	if len(all) == 0 || a.twin.active() || a.web.externalText || a.driver.captioned() || a.explainer.current() != nil {
+	all := p.session.Violations()
+	if len(all) == 0 || p.hasTwin() || p.externalText || p.driver.captioned() || p.explanation() != nil {
 		return r
 	}
-	text := string(a.look.theme.Glyph.No) + a.look.t("screen.violated") + i18n.Invariant(a.look.lang, p.featured(all).Name)
-	if a.clock.pausedAt == a.session.Pos() && !a.clock.animating() {
-		text += a.look.t("screen.time-stopped")
+	text := string(p.look.theme.Glyph.No) + p.look.t("screen.violated") + i18n.Invariant(p.look.lang, p.featured(all).Name)
+	if p.clock.pausedAt == p.session.Pos() && !p.clock.animating() {
+		text += p.look.t("screen.time-stopped")
 	}
-	rest, rows := drawStrip(a.frame, r, a.look.theme.Colors.Fault.Soft, text+a.look.t("screen.see-how"))
-	if a.dialogs.Top() == nil && !a.prompt.Open {
-		screentext.AddKeyRegion(a.frame, rows, a.keys.named("broken").keys[0])
+	rest, rows := drawStrip(p.frame, r, p.look.theme.Colors.Fault.Soft, text+p.look.t("screen.see-how"))
+	if p.dialogs.Top() == nil && !p.prompt.Open {
+		screentext.AddKeyRegion(p.frame, rows, p.keys.named("broken").keys[0])
 	}
 	return rest
 }

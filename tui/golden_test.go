@@ -65,8 +65,9 @@ func busy(s *user) *user {
 
 // allBindings returns the bindings of every mode.
 func allBindings() []binding {
-	a := &App{}
-	return slices.Concat(globalBindings(a), a.twin.bindings(), (&lessonMode{app: a}).bindings())
+	a := &App{runs: &runs{ui: &ui{}}}
+	a.connect()
+	return slices.Concat(globalBindings(a), a.twin.bindings(a.escape), (&lessonMode{app: a}).bindings())
 }
 
 // TestKeysPage generates docs/keys.md from the bindings and the hints of the views.
@@ -91,7 +92,7 @@ func TestKeysPage(t *testing.T) {
 	for _, name := range cue.Views() {
 		s.write("show " + name).text()
 		var hints []string
-		for _, h := range (keyBar{s.m}).hints() {
+		for _, h := range s.m.keyBar.hints() {
 			hints = append(hints, "`"+h.Label+"` "+h.Text)
 		}
 		fmt.Fprintf(&b, "- **%s**: %s\n", name, strings.Join(hints, ", "))

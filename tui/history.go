@@ -17,7 +17,23 @@ import (
 )
 
 // history implements the keys for undo, marks and branches, and for sharing a run.
-type history struct{ app *App }
+type history struct {
+	noHooks
+	*runs
+	display *display
+	exec    *executor
+	faults  *faults
+	server  *serverController
+}
+
+// beforeCommand handles the share command if it produces a link.
+func (h *history) beforeCommand(_ string, call *command.Call) bool {
+	if call.Action != command.Share || h.opt.SiteURL == "" {
+		return false
+	}
+	h.share()
+	return true
+}
 
 // issued is a command and the ID of the event that recorded it.
 type issued struct {
@@ -36,94 +52,91 @@ func issuedSince(s *session.Session, id uint64) (batch []issued) {
 }
 
 // undo reverts the user's last action, which may consist of several commands.
-func (h history) undo() {
-	a := h.app
-	if l := a.lesson(); l != nil && l.undoChoice() || a.server.confirm(&command.Call{Action: command.Undo}, h.undo) {
+func (h *history) undo() {
+	if h.mode.undoChoice() || h.server.confirm(&command.Call{Action: command.Undo}, h.undo) {
 		return
 	}
-	batch := a.exec.batch
+	batch := h.exec.batch
 	// The saved batch of commands is out of date if a branch switch has replaced the events that recorded them.
 	replaced := slices.ContainsFunc(batch, func(c issued) bool {
-		e := a.session.Event(c.id)
+		e := h.session.Event(c.id)
 		return e == nil || e.Command() != c.command
 	})
-	a.exec.run("undo")
-	if len(batch) < 2 || replaced || a.notices.failed || a.session.Pos()+1 != batch[len(batch)-1].id {
+	h.exec.run("undo")
+	if len(batch) < 2 || replaced || h.notices.failed || h.session.Pos()+1 != batch[len(batch)-1].id {
 		return
 	}
-	a.exec.batch = nil
+	h.exec.batch = nil
 	for range len(batch) - 1 {
-		a.exec.run("undo")
+		h.exec.run("undo")
 	}
-	if !a.notices.failed {
+	if !h.notices.failed {
 		branches, current := h.branches()
-		a.notices.info(i18n.Result(a.look.lang, &reply.Result{
+		h.notices.info(i18n.Result(h.look.lang, &reply.Result{
 			Code: reply.UndoneAll, N: int64(len(batch)), Branch: branches[current].Name,
-			Event: a.session.Pos(), At: a.session.Now(),
+			Event: h.session.Pos(), At: h.session.Now(),
 		}))
 	}
 }
 
 // gotoMark moves to the nearest mark after the current position or, if direction is negative, before it.
-func (h history) gotoMark(direction int) {
-	a := h.app
-	pos, marks := a.session.Pos(), slices.Clone(a.session.Marks())
+func (h *history) gotoMark(direction int) {
+	pos, marks := h.session.Pos(), slices.Clone(h.session.Marks())
 	if direction < 0 {
 		slices.Reverse(marks)
 	}
 	for _, m := range marks {
 		if direction < 0 && m.Event < pos || direction > 0 && m.Event > pos {
-			a.exec.run(fmt.Sprintf("goto @%d", m.Event))
+			h.exec.run(fmt.Sprintf("goto @%d", m.Event))
 			return
 		}
 	}
-	a.notices.warn(a.look.t("notice.no-marker"))
+	h.notices.warn(h.look.t("notice.no-marker"))
 }
 
 // branches returns all branches and the index of the current one.
-func (h history) branches() (all []session.Branch, current int) {
-	all = h.app.session.Branches()
+func (h *history) branches() (all []session.Branch, current int) {
+	all = h.session.Branches()
 	return all, slices.IndexFunc(all, func(b session.Branch) bool { return b.Current })
 }
 
-func (h history) cycleBranch(step int) {
+func (h *history) cycleBranch(step int) {
 	all, current := h.branches()
 	if len(all) < 2 {
-		h.app.notices.warn(h.app.look.t("notice.one-branch"))
+		h.notices.warn(h.look.t("notice.one-branch"))
 		return
 	}
-	h.app.exec.run("branch " + all[(current+step+len(all))%len(all)].Name)
+	h.exec.run("branch " + all[(current+step+len(all))%len(all)].Name)
 }
 
 // share shows and copies a link to the current position, or a share code if Options.SiteURL is empty.
-func (h history) share() {
-	if a := h.app; a.session.HasExternalValues() {
-		a.dialogs.Open(&dialog.Confirm{Text: a.look.t("serve.share-values"), Yes: h.copyShareCode, GrantsAccess: true})
+func (h *history) share() {
+	if h.session.HasExternalValues() {
+		h.dialogs.Open(&dialog.Confirm{Text: h.look.t("serve.share-values"), Yes: h.copyShareCode, GrantsAccess: true})
 		return
 	}
 	h.copyShareCode()
 }
 
-func (h history) copyShareCode() {
-	a := h.app
-	code, err := a.session.ShareCode()
+func (h *history) copyShareCode() {
+	code, err := h.session.ShareCode()
 	if err != nil {
-		a.notices.report(err)
+		h.notices.report(err)
 		return
 	}
-	text := link.Share(a.opt.SiteURL, code)
-	if a.opt.SiteURL != "" {
-		a.showText(a.look.t("notice.link"), a.look.t("notice.link-copied")+"\n\n"+text)
+	text := link.Share(h.opt.SiteURL, code)
+	if h.opt.SiteURL != "" {
+		h.showText(h.look.t("notice.link"), h.look.t("notice.link-copied")+"\n\n"+text)
 	} else {
-		a.showText(a.look.t("notice.share-code"), text+"\n\n"+a.look.t("notice.share-code-copied"))
+		h.showText(h.look.t("notice.share-code"), text+"\n\n"+h.look.t("notice.share-code-copied"))
 	}
-	a.effects.clipboard = text
+	h.effects.clipboard = text
 }
 
 // export opens the prompt, prefilled with an export command to which the user only has to add a directory.
-func (h history) export() {
-	h.app.prompt.Start("")
-	h.app.prompt.Set(faults(h).expand("export {member}") + " ")
+func (h *history) export() {
+	h.prompt.Start("")
+	h.prompt.Set(h.faults.expand("export {member}") + " ")
 }
 
 // Clip describes what to record as an animation: a recent part of a session, and the display settings to use.
@@ -141,27 +154,27 @@ type Clip struct {
 }
 
 // record asks the EventLoop to record a clip in the background.
-func (h history) record() {
-	a := h.app
-	if a.opt.Record == nil {
+func (h *history) record() {
+	if h.opt.Record == nil {
 		return
 	}
 	var saved bytes.Buffer
-	if err := a.session.Save(&saved); err != nil {
-		a.notices.report(err)
+	if err := h.session.Save(&saved); err != nil {
+		h.notices.report(err)
 		return
 	}
-	a.effects.clip = &Clip{
-		SessionData: saved.Bytes(), From: clipStart(a.session), W: a.w, H: a.h, Theme: a.look.theme, Lang: a.look.lang,
-		View: a.display.main.Current(), Member: uint64(a.display.member()), Projector: a.display.projector,
+	h.effects.clip = &Clip{
+		SessionData: saved.Bytes(), From: clipStart(h.session), W: h.w, H: h.h, Theme: h.look.theme, Lang: h.look.lang,
+		View: h.display.main.Current(), Member: uint64(h.display.member()), Projector: h.display.projector,
 	}
-	a.notices.info(a.look.t("notice.recording"))
+	h.notices.info(h.look.t("notice.recording"))
 }
 
 // recorded tells the user that a background recording has finished or failed.
-func (h history) recorded(file string, err error) {
-	h.app.notices.info(h.app.look.t("notice.recorded", "file", file))
-	h.app.ShowError(err)
+func (h *history) recorded(file string, err error) {
+	h.notices.info(h.look.t("notice.recorded", "file", file))
+	h.notices.report(err)
+	h.dirty = true
 }
 
 // clipStart returns the ID of the event at which a recording starts: one tick before the user's last command, or the

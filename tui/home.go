@@ -14,7 +14,8 @@ import (
 
 // homeMode is the home screen, which shows the menu next to a cluster that receives periodic writes.
 type homeMode struct {
-	freePlay
+	*freePlay
+	setMode   func(mode)
 	nextWrite clock.Time
 }
 
@@ -33,34 +34,27 @@ func (a *App) ShowHome() error {
 	if err != nil {
 		return errors.Join(err, s.Close())
 	}
-	a.attach(s, a.look.t("menu.home"), &homeMode{freePlay: freePlay{app: a}})
+	a.attach(s, a.look.t("menu.home"), &homeMode{freePlay: newFreePlay(a), setMode: a.setMode})
 	a.clock.running = true
 	a.menu.open()
 	return nil
 }
 
-func (a *App) atHome() bool {
-	_, ok := a.mode.(*homeMode)
-	return ok
-}
+func (h *homeMode) traits() traits { return traits{home: true} }
+func (h *homeMode) unsaved() bool  { return false }
 
-// leaveHome switches from the home screen to free play with the same cluster. It does nothing in other modes.
-func (a *App) leaveHome() {
-	if a.atHome() {
-		a.setMode(&freePlay{app: a})
-		a.title = a.look.t("menu.sandbox-title")
-	}
+func (h *homeMode) leaveHome() {
+	h.setMode(h.freePlay)
+	h.title = h.look.t("menu.sandbox-title")
 }
-
-func (h *homeMode) unsaved() bool { return false }
 
 func (h *homeMode) drawFooter(r frame.Rect) frame.Rect { return r }
 
 func (h *homeMode) runTo(t clock.Time) (bool, error) {
 	reached, err := h.freePlay.runTo(t)
-	if v := h.app.session.View(); err == nil && v.Leader() != nil && v.At >= h.nextWrite {
+	if v := h.session.View(); err == nil && v.Leader() != nil && v.At >= h.nextWrite {
 		h.nextWrite = v.At + homeWriteInterval
-		_, err = h.app.session.Exec(lessons.NextValue(nil, v))
+		_, err = h.session.Exec(lessons.NextValue(nil, v))
 	}
 	return reached, err
 }
@@ -68,12 +62,11 @@ func (h *homeMode) runTo(t clock.Time) (bool, error) {
 // decorate draws the main menu in the screen's side column. On the home screen, the menu is always the bottom dialog of
 // the stack.
 func (h *homeMode) decorate(in *screen.Input) {
-	a := h.app
 	in.SingleView, in.NoHints = true, true
 	in.Side = func(_ *frame.Frame, r frame.Rect) {
-		if len(a.dialogs) > 0 {
-			if list, ok := a.dialogs[0].(*dialog.List); ok {
-				list.DrawMenu(a.canvas(), r)
+		if len(h.dialogs) > 0 {
+			if list, ok := h.dialogs[0].(*dialog.List); ok {
+				list.DrawMenu(h.canvas(), r)
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/fullwidth"
+	"etcdscope/tui/view"
 )
 
 // Key handles a key press, named as in Bubble Tea. The key is offered to the driver, the prompt, the top dialog, the
@@ -28,7 +29,7 @@ func (a *App) Key(key string) {
 	a.escClosed = key == "esc" && (a.escClosed || a.prompt.Open || top != nil || len(a.notices.lines) > 0)
 	switch {
 	case a.prompt.Open:
-		a.prompt.key(typed)
+		a.reader.key(typed)
 	case key == ":":
 		a.notices.clear()
 		a.prompt.Start("")
@@ -56,7 +57,7 @@ func (a *App) dialogKey(d dialog.Dialog, key string) {
 	switch handled := d.Key(&a.dialogs, key); {
 	case handled:
 	case key == "g":
-		glossaryLookup{a}.open()
+		a.glossary.open()
 	case key == "L":
 		a.toggleLanguage()
 	case key == "q":
@@ -78,14 +79,14 @@ func (a *App) skipPlaybackFor(key string) bool {
 func (a *App) screenKey(key string) {
 	boxed := len(a.notices.lines) > 0
 	a.notices.clear()
-	if l := a.lesson(); boxed && (key == "esc" || key == "enter" && l != nil && l.usesGRPC()) {
+	if boxed && (key == "esc" || key == "enter" && a.mode.traits().servesGRPC) {
 		return // the key only dismisses the notice box, which may cover the lesson text
 	}
 	if a.mode.interceptKey(key) || key != "esc" && a.viewKey(key) {
 		return
 	}
 	if b := a.keys.find(key); b != nil {
-		a.press(b, key)
+		a.keys.press(b, key)
 		return
 	}
 	a.notices.warn(a.look.t("notice.no-such-key", "key", key))
@@ -93,44 +94,10 @@ func (a *App) screenKey(key string) {
 
 // viewKey offers a key to the focused view and reports whether the view handled it.
 func (a *App) viewKey(key string) bool {
-	in := a.display.input()
-	if a.twin.rightFocused {
-		in = a.twin.rightInput()
-	}
-	action := a.twin.focusedPanel().Key(key, in)
-	a.display.perform(action)
+	in := a.composer.focusedInput()
+	action := a.display.focusedPanel().Key(key, in)
+	a.perform(action)
 	return action.Handled
-}
-
-// press runs a binding or, if the binding is disabled, shows the reason.
-func (a *App) press(b *binding, key string) {
-	if reason := a.disabled(b); reason != "" {
-		a.notices.warn(reason)
-		return
-	}
-	if !b.animated {
-		a.clock.endPlayback()
-	}
-	a.exec.byKey(func() {
-		switch {
-		case b.doKey != nil:
-			b.doKey(key)
-		case b.do != nil:
-			b.do()
-		default:
-			a.exec.run(faults{a}.expand(b.command))
-		}
-	})
-}
-
-// disabled returns the reason why b is disabled, or "".
-func (a *App) disabled(b *binding) string {
-	if b.lockable {
-		if reason := a.mode.locked(); reason != "" {
-			return reason
-		}
-	}
-	return b.reason()
 }
 
 // escape handles esc. It does the first of the following that applies: close the inspector, clear the selection, return
@@ -142,25 +109,20 @@ func (a *App) escape() {
 	case a.driver.escape():
 	case a.inPast():
 		a.exec.run(fmt.Sprintf("goto @%d", a.session.End()))
-		a.clock.running = a.server.listeners.Connected() // resume for connected external clients
+		a.clock.running = a.listeners.Connected() // resume for connected external clients
 		// Ignore an esc that directly follows an esc that closed a dialog or overlay; the second press is probably
 		// accidental.
-	case a.escClosed && a.twin.active():
+	case a.escClosed && a.hasTwin():
 		a.escClosed = false
 		a.notices.info(a.look.t("notice.esc-ends-twin"))
 	case a.escClosed:
 		a.escClosed = false
 		a.notices.info(a.look.t("notice.esc-opens-menu"))
-	case a.twin.active():
+	case a.hasTwin():
 		a.twin.end()
 	default:
 		a.menu.open()
 	}
-}
-
-// inPast reports whether the session has been rewound, so that esc returns to the end of the history.
-func (a *App) inPast() bool {
-	return a.session.Pos() < a.session.End() && a.UserSession() != nil && (!a.twin.active() || a.server.active())
 }
 
 // HasKey reports whether key is bound in the current mode.
@@ -169,5 +131,23 @@ func (a *App) HasKey(key string) bool { return a.keys.find(key) != nil }
 // ModalState reports whether the prompt is open (prompting), and whether a dialog that handles its own keys covers the
 // screen (covered).
 func (a *App) ModalState() (prompting, covered bool) {
-	return a.prompt.Open, a.dialogs.Top() != nil && a.explainer.current() == nil
+	return a.prompt.Open, a.dialogs.Top() != nil && a.explanation() == nil
+}
+
+// perform performs an action requested by a view.
+func (a *App) perform(action view.Action) {
+	if action.Select != nil {
+		a.display.selection = *action.Select
+	}
+	if action.Copy != "" {
+		a.effects.clipboard = action.Copy
+		a.notices.info(a.look.t("notice.copied"))
+	}
+	if action.Seek != 0 {
+		a.clock.endPlayback()
+		a.exec.byKey(func() { a.exec.run(a.seekCommand(action.Seek)) })
+	}
+	if action.Command != "" {
+		a.exec.run(action.Command)
+	}
 }

@@ -11,7 +11,13 @@ import (
 )
 
 // keyBar shows the key bindings to the user, both in the last row of the window and in the help dialog.
-type keyBar struct{ app *App }
+type keyBar struct {
+	*runs
+	display *display
+	clock   *playClock
+	faults  *faults
+	keys    *keyMap
+}
 
 // viewHints is the placeholder for the current view's hints in a list of binding names.
 const viewHints = "hints"
@@ -33,13 +39,12 @@ var (
 	essentialKeys = []string{"swap-twin", "escape", "replay-step", "show-me", "hint", "undo"}
 )
 
-func (k keyBar) draw(r frame.Rect) {
-	a := k.app
-	f, th := a.frame, &a.look.theme
-	switch d := a.dialogs.Top().(type) {
+func (k *keyBar) draw(r frame.Rect) {
+	f, th := k.frame, &k.look.theme
+	switch d := k.dialogs.Top().(type) {
 	case nil:
-		if a.clock.scripted() {
-			f.TextIn(r, frame.Left, th.Faint, a.look.t("screen.playback-line"))
+		if k.clock.scripted() {
+			f.TextIn(r, frame.Left, th.Faint, k.look.t("screen.playback-line"))
 			screentext.AddKeyRegion(f, r, "enter")
 			return
 		}
@@ -47,14 +52,14 @@ func (k keyBar) draw(r frame.Rect) {
 	case *explanation:
 		screentext.DrawKeyHints(f, r, th, screentext.FitKeyHints(d.offers(), r.W, "g", "W", "w"))
 	case *dialog.List:
-		screentext.DrawKeys(f, r.Inset(1, 0), th.Faint, a.look.t("screen.menu-line"))
+		screentext.DrawKeys(f, r.Inset(1, 0), th.Faint, k.look.t("screen.menu-line"))
 	}
 }
 
 // fit drops key bar entries until the rest fit in width cells. In the cluster view, the view's own key hints are
 // dropped before the fault injection keys. In other views, the first two hints are essential, so those two are dropped
 // after the fault injection keys.
-func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint {
+func (k *keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint {
 	var hints []string
 	for _, o := range slices.Backward(offers) {
 		if o.Name == "" {
@@ -62,11 +67,11 @@ func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint
 		}
 	}
 	minor := len(hints)
-	if !k.app.display.onCluster() || k.app.twin.focusedPanel().Inspecting() {
+	if !k.display.onCluster() || k.display.focusedPanel().Inspecting() {
 		minor = max(0, minor-2)
 	}
 	order := slices.Concat(optionalKeys, hints[:minor], commonKeys, hints[minor:], essentialKeys)
-	if !k.app.clock.running { // while paused, keep the run key longer
+	if !k.clock.running { // while paused, keep the run key longer
 		i := slices.Index(order, "run")
 		order = slices.Delete(order, i, i+1)
 		order = slices.Insert(order, slices.Index(order, "put")+1, "run")
@@ -75,14 +80,13 @@ func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint
 }
 
 // offers returns the key hints that currently apply.
-func (k keyBar) offers() (offers []screentext.KeyHint) {
-	a := k.app
-	for _, name := range a.mode.keyBar() {
+func (k *keyBar) offers() (offers []screentext.KeyHint) {
+	for _, name := range k.mode.keyBar() {
 		if name == viewHints {
 			offers = append(offers, k.hints()...)
 			continue
 		}
-		if b := a.keys.named(name); b.isActive() && (b.offered == nil || b.offered()) && a.disabled(b) == "" {
+		if b := k.keys.named(name); b.isActive() && (b.offered == nil || b.offered()) && k.keys.disabled(b) == "" {
 			offers = append(offers, k.offer(b))
 		}
 	}
@@ -90,59 +94,57 @@ func (k keyBar) offers() (offers []screentext.KeyHint) {
 }
 
 // hints returns the keys of the current view and of the inspector.
-func (k keyBar) hints() (offers []screentext.KeyHint) {
-	p := k.app.twin.focusedPanel()
+func (k *keyBar) hints() (offers []screentext.KeyHint) {
+	p := k.display.focusedPanel()
 	for _, h := range p.Hints(&p.in) {
 		offers = append(offers, screentext.KeyHint{Key: h.Key, Label: cmp.Or(h.Label, h.Key), Text: h.Text})
 	}
 	switch {
 	case p.Inspecting():
-		return append(offers, screentext.KeyHint{Key: "enter", Label: "enter", Text: k.app.look.t("screen.close-inspector")})
-	case k.app.display.selection.Kind != view.Nothing:
-		inspect := screentext.KeyHint{Key: "enter", Label: "enter", Text: k.app.look.t("screen.inspect")}
+		return append(offers, screentext.KeyHint{Key: "enter", Label: "enter", Text: k.look.t("screen.close-inspector")})
+	case k.display.selection.Kind != view.Nothing:
+		inspect := screentext.KeyHint{Key: "enter", Label: "enter", Text: k.look.t("screen.inspect")}
 		return slices.Insert(offers, 0, inspect)
 	}
 	return offers
 }
 
-func (k keyBar) offer(b *binding) screentext.KeyHint {
-	a := k.app
+func (k *keyBar) offer(b *binding) screentext.KeyHint {
 	o := screentext.KeyHint{
-		Name: b.name, Key: b.keys[0], Label: b.displayKey(), Disabled: a.disabled(b) != "",
-		Text: faults{a}.expand(a.look.translate(b.barText())),
+		Name: b.name, Key: b.keys[0], Label: b.displayKey(), Disabled: k.keys.disabled(b) != "",
+		Text: k.faults.expand(k.look.translate(b.barText())),
 	}
 	switch {
 	case b.label != nil: // the label is a range of keys, so the hint is not clickable
 		o.Key, o.Label = "", b.label()
-	case b.name == "run" && a.clock.running:
-		o.Text = a.look.t("screen.pause")
+	case b.name == "run" && k.clock.running:
+		o.Text = k.look.t("screen.pause")
 	}
 	return o
 }
 
 // openHelp opens the help, which lists the keys by group. The current view's keys precede the global ones.
-func (k keyBar) openHelp() {
-	a := k.app
-	a.Frame() // the hints depend on what was drawn
-	help := &dialog.Help{Title: a.look.t("notice.keys"), Reopen: k.openHelp}
-	for i := range a.keys.bindings {
-		b := &a.keys.bindings[i]
+func (k *keyBar) openHelp() {
+	k.redraw() // the hints depend on what was drawn
+	help := &dialog.Help{Title: k.look.t("notice.keys"), Reopen: k.openHelp}
+	for i := range k.keys.bindings {
+		b := &k.keys.bindings[i]
 		if !b.isActive() {
 			continue
 		}
 		if b.name == "next-view" {
-			tab := a.look.t("view." + a.display.main.Current() + ".tab")
+			tab := k.look.t("view." + k.display.main.Current() + ".tab")
 			for _, h := range k.hints() {
-				help.Add(a.look.t("screen.in-view", "view", tab), h.Label, h.Text)
+				help.Add(k.look.t("screen.in-view", "view", tab), h.Label, h.Text)
 			}
 		}
-		text := a.look.translate(b.help())
+		text := k.look.translate(b.help())
 		if b.command != "" {
-			text += "  :" + faults{a}.expand(b.command)
+			text += "  :" + k.faults.expand(b.command)
 		}
-		help.Add(a.look.t("key-group."+string(b.group)), b.displayKey(), text)
+		help.Add(k.look.t("key-group."+string(b.group)), b.displayKey(), text)
 	}
-	help.Add(a.look.t("key-group."+string(programKeys)), a.look.t("notice.the-mouse"), a.look.t("notice.mouse"))
-	a.dialogs.Open(help)
-	a.dirty = true
+	help.Add(k.look.t("key-group."+string(programKeys)), k.look.t("notice.the-mouse"), k.look.t("notice.mouse"))
+	k.dialogs.Open(help)
+	k.dirty = true
 }

@@ -64,8 +64,15 @@ func inGroup(g keyGroup, bindings ...binding) []binding {
 	return bindings
 }
 
-// keyMap holds the bindings in order of precedence.
-type keyMap struct{ bindings []binding }
+// keyMap finds and runs the binding of a key.
+type keyMap struct {
+	*runs
+	clock  *playClock
+	exec   *executor
+	faults *faults
+
+	bindings []binding // in order of precedence
+}
 
 func (m *keyMap) bind(lists ...[]binding) { m.bindings = slices.Concat(lists...) }
 
@@ -93,4 +100,35 @@ func (m *keyMap) named(name string) *binding {
 		}
 	}
 	return nil
+}
+
+// press runs a binding or, if the binding is disabled, shows the reason.
+func (m *keyMap) press(b *binding, key string) {
+	if reason := m.disabled(b); reason != "" {
+		m.notices.warn(reason)
+		return
+	}
+	if !b.animated {
+		m.clock.endPlayback()
+	}
+	m.exec.byKey(func() {
+		switch {
+		case b.doKey != nil:
+			b.doKey(key)
+		case b.do != nil:
+			b.do()
+		default:
+			m.exec.run(m.faults.expand(b.command))
+		}
+	})
+}
+
+// disabled returns the reason why b is disabled, or "".
+func (m *keyMap) disabled(b *binding) string {
+	if b.lockable {
+		if reason := m.mode.locked(); reason != "" {
+			return reason
+		}
+	}
+	return b.reason()
 }

@@ -44,7 +44,7 @@ func startLesson(a *App, lesson *lessons.Lesson, step string) (*lessonMode, erro
 	a.attach(p.Session(), lesson.Title.In(a.look.lang), l)
 	l.enterStep()
 	if l.usesGRPC() {
-		a.server.openForLesson(l)
+		a.server.openForLesson(p)
 	}
 	return l, nil
 }
@@ -224,12 +224,13 @@ func (l *lessonMode) takeOver() {
 	}
 	s.MarkSaved() // the clone contains no unsaved work of the user
 	step := l.player.View()
-	mode := &freePlay{app: a, names: lessons.ClientNames(l.clientNames()), invariant: step.Violates}
+	mode := newFreePlay(a)
+	mode.names, mode.invariant = lessons.ClientNames(l.clientNames()), step.Violates
 	a.attach(s, a.look.t("menu.sandbox-title"), mode)
 	a.display.show(step.Screen())
 	a.clock.running = true
 	switch holder, _ := lessons.HeldLock(s.View()); {
-	case !faults{a}.healthy():
+	case !a.faults.healthy():
 		a.notices.info(a.look.t("notice.broken-is-yours"))
 	case holder != nil && a.opt.Buttons:
 		a.notices.info(a.look.t("play.locks-are-yours"))
@@ -247,3 +248,8 @@ func (l *lessonMode) undoChoice() bool {
 	}
 	return undone
 }
+
+func (l *lessonMode) traits() traits                { return traits{guided: true, servesGRPC: l.usesGRPC()} }
+func (l *lessonMode) leaveHome()                    {}
+func (l *lessonMode) showResult(*command.Call) bool { return false }
+func (l *lessonMode) lessonTitle() string           { return l.player.Lesson().Title.In(l.app.look.lang) }

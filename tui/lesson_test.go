@@ -248,7 +248,7 @@ func TestDemoWithReducedMotion(t *testing.T) {
 	shown := map[int]uint64{}
 	begin := time.Unix(1, 0)
 	for now := begin; m.clock.scripted(); now = now.Add(m.clock.frameTime()) {
-		if m.clock.tick(now); now.Sub(begin) > maxDemo {
+		if m.tick(now); now.Sub(begin) > maxDemo {
 			t.Fatal("the stills take longer than a playback")
 		}
 		segment, _ := m.DemoSegment()

@@ -8,6 +8,7 @@ import (
 	"etcdscope/tui/frame"
 	"etcdscope/tui/lessonpage"
 	"etcdscope/tui/screen"
+	"etcdscope/tui/screentext"
 	"etcdscope/tui/view"
 )
 
@@ -51,10 +52,10 @@ func (l *lessonMode) style() lessonpage.Style {
 	a := l.app
 	style := lessonpage.Style{
 		Theme: &a.look.theme, Lang: a.look.lang, Playing: a.Playing(), NoKeys: a.driver.active(),
-		Detached: a.web.externalText,
+		Detached: a.externalText,
 	}
 	if line := l.player.View().ShellLine; line != "" && !a.Playing() {
-		style.Shell.Line, style.Shell.Listening = a.server.listeners.AddEndpoint(line)
+		style.Shell.Line, style.Shell.Listening = a.listeners.AddEndpoint(line)
 	}
 	if l.next != nil {
 		style.NextTitle = l.next.Title.In(a.look.lang)
@@ -83,12 +84,12 @@ func (l *lessonMode) drawPage(f *frame.Frame, r frame.Rect) {
 // unless the lesson uses gRPC.
 func (l *lessonMode) drawFooter(r frame.Rect) frame.Rect {
 	a := l.app
-	if !l.usesGRPC() || a.web.externalText {
+	if !l.usesGRPC() || a.externalText {
 		return r
 	}
 	style := l.style()
 	if style.Shell.Line == "" {
-		a.server.listeners.Draw(a.frame, r, &a.look.theme, a.look.lang, true)
+		a.listeners.Draw(a.frame, r, &a.look.theme, a.look.lang, true)
 	}
 	return lessonpage.DrawShell(a.frame, r, style)
 }
@@ -101,4 +102,11 @@ func (l *lessonMode) texts() []string {
 		texts = append(texts, v.Question.Text.In(lang))
 	}
 	return append(texts, v.Do.In(lang))
+}
+
+func (l *lessonMode) page() (p screentext.Page) {
+	v, style := l.player.View(), l.style()
+	p.Title = lessonpage.Title(&v, style)
+	p.Lines, p.Choices = lessonpage.New(&v, style).ScreenText()
+	return p
 }

@@ -47,7 +47,7 @@ func (l *lessonMode) interceptKey(key string) bool {
 	} else if b == nil || b.group != lessonKeys || b.reason() != "" {
 		return false
 	}
-	a.press(b, key)
+	a.keys.press(b, key)
 	return true
 }
 
@@ -83,7 +83,7 @@ func (k lessonActions) nextStep() {
 	over := v.Finished || v.GoalMet && v.Kind == lessons.KindDemo
 	switch {
 	case v.AwaitsText():
-		a.prompt.askAnswer(k.answer)
+		a.reader.askAnswer(k.answer)
 	case over && k.next != nil:
 		a.menu.lessonStarter(k.next)()
 	case over:
@@ -137,7 +137,7 @@ func (k lessonActions) choose(letter string) {
 }
 
 func (k lessonActions) typeAnswer(digit string) {
-	k.app.prompt.askAnswer(k.answer)
+	k.app.reader.askAnswer(k.answer)
 	k.app.prompt.Insert(digit)
 }
 

@@ -49,7 +49,7 @@ func (m *menu) choices() (all []dialog.Choice) {
 	if a.opt.Presentations != nil {
 		add(a.look.t("menu.scenes"), a.look.t("menu.scenes-are"), m.openPresentations)
 	}
-	add(a.look.t("menu.keys"), a.look.t("menu.keys-are"), keyBar{a}.openHelp)
+	add(a.look.t("menu.keys"), a.look.t("menu.keys-are"), a.keyBar.openHelp)
 	add(a.look.t("menu.language"), a.look.t("menu.languages"), a.toggleLanguage)
 	add(a.look.t("menu.quit"), "", a.confirmQuit)
 	return all

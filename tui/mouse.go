@@ -22,7 +22,7 @@ func (a *App) Click(x, y int) {
 	}
 	a.dirty = true
 	top := a.dialogs.Top()
-	if top == nil && !a.prompt.Open && a.clickScreen(x, y, hit.ID) || (glossaryLookup{a}).click(x, y, hit.ID) {
+	if top == nil && !a.prompt.Open && a.clickScreen(x, y, hit.ID) || a.glossary.click(x, y, hit.ID) {
 		return
 	}
 	if top != nil {
@@ -32,7 +32,7 @@ func (a *App) Click(x, y int) {
 
 // clickScreen passes a click to the screen and reports whether it hit a tab, the timeline or a selectable item.
 func (a *App) clickScreen(x, y int, region string) bool {
-	d, p := &a.display, a.twin.panelAt(x)
+	d, p := &a.display, a.display.panelAt(x)
 	before, shown := d.selection, p.Current()
 	action := p.Click(a.frame, x, y, &p.in)
 	if now := p.Current(); now != shown {
@@ -44,13 +44,13 @@ func (a *App) clickScreen(x, y int, region string) bool {
 	}
 	a.notices.clear()
 	d.dragging = region == screen.RegionTimeline
-	d.perform(action)
+	a.perform(action)
 	if action.Select != nil && action.Select.Kind == view.Member {
 		if before == d.selection && a.opt.Buttons { // without a keyboard, a second click deselects
 			p.Inspect(false)
 			d.deselect()
 		}
-		faults{a}.announceSelection()
+		a.faults.announceSelection()
 	}
 	return true
 }
@@ -58,8 +58,8 @@ func (a *App) clickScreen(x, y int, region string) bool {
 // Drag handles a mouse drag to column x. A drag that started on the timeline seeks to the corresponding time.
 func (a *App) Drag(x int) {
 	if d := &a.display; d.dragging && a.dialogs.Top() == nil {
-		p := a.twin.focusedPanel()
-		d.perform(p.Drag(x, &p.in))
+		p := a.display.focusedPanel()
+		a.perform(p.Drag(x, &p.in))
 		a.dirty = true
 	}
 }

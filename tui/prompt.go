@@ -21,89 +21,92 @@ const (
 	answerPrompt = "answer"
 )
 
-// prompt is the input line. It reads a command, a breakpoint or the answer to a lesson's question.
-type prompt struct {
-	dialog.Prompt
-	app      *App
+// lineReader handles input at the prompt, which is a command, a breakpoint or the answer to a lesson's question.
+type lineReader struct {
+	*runs
+	display *display
+	clock   *playClock
+	exec    *executor
+	keys    *keyMap
+
 	onAnswer func(answer string)
 }
 
 // askAnswer opens the prompt for an answer, which is passed to done.
-func (p *prompt) askAnswer(done func(answer string)) {
+func (p *lineReader) askAnswer(done func(answer string)) {
 	p.onAnswer = done
-	p.Start(answerPrompt)
+	p.prompt.Start(answerPrompt)
 }
 
-func (p *prompt) key(key string) {
+func (p *lineReader) key(key string) {
 	switch {
 	case key == "enter":
 		p.submit()
-	case key == ":" && p.Rejected(): // a colon clears a rejected line
-		p.Set("")
+	case key == ":" && p.prompt.Rejected(): // a colon clears a rejected line
+		p.prompt.Set("")
 	default:
-		p.Key(p.app.look.lang, p.app.session.View(), key)
+		p.prompt.Key(p.look.lang, p.session.View(), key)
 	}
 }
 
 // paste inserts the first line of text without submitting it. Terminals end pasted lines with \r.
-func (p *prompt) paste(text string) {
-	if !p.Open {
+func (p *lineReader) paste(text string) {
+	if !p.prompt.Open {
 		return
 	}
 	text = strings.TrimLeft(text, "\r\n")
 	if end := strings.IndexAny(text, "\r\n"); end >= 0 {
 		text = text[:end]
 	}
-	if p.Label != answerPrompt || !p.rejectCommand(text) {
-		p.Insert(text)
+	if p.prompt.Label != answerPrompt || !p.rejectCommand(text) {
+		p.prompt.Insert(text)
 	}
 }
 
 // submit executes the entered line. An invalid line stays in the prompt with its error.
-func (p *prompt) submit() {
-	line := strings.TrimSpace(p.Value())
-	if p.Label == "" {
-		v := p.app.session.View()
+func (p *lineReader) submit() {
+	line := strings.TrimSpace(p.prompt.Value())
+	if p.prompt.Label == "" {
+		v := p.session.View()
 		line = strings.TrimLeft(line, ":： ") // lessons print a colon before commands
-		line = fullwidth.NormalizeLine(p.app.server.listeners.StripEndpoint(line), len(v.Members), v.LeaderID())
+		line = fullwidth.NormalizeLine(p.listeners.StripEndpoint(line), len(v.Members), v.LeaderID())
 	}
 	if line == "" {
-		p.Open = false
+		p.prompt.Open = false
 		return
 	}
-	p.AddHistory(line)
+	p.prompt.AddHistory(line)
 	switch {
-	case p.Label == breakPrompt:
+	case p.prompt.Label == breakPrompt:
 		p.submitBreakpoint(fullwidth.NormalizePredicate(line))
-	case p.Label == answerPrompt:
+	case p.prompt.Label == answerPrompt:
 		if !p.rejectCommand(line) {
-			p.Open = false
+			p.prompt.Open = false
 			p.onAnswer(strings.Map(fullwidth.Narrow, line))
 		}
 	case line == "q" || line == "quit" || line == "exit":
-		p.Open = false
-		p.app.confirmQuit()
+		p.prompt.Open = false
+		p.confirmQuit()
 	default:
 		p.submitCommand(line)
 	}
 }
 
-func (p *prompt) submitCommand(typed string) {
-	a := p.app
-	line := a.session.ConcealLine(typed)
-	call, err := twin.Parse(a.twin.run, a.session, line)
+func (p *lineReader) submitCommand(typed string) {
+	line := p.session.ConcealLine(typed)
+	call, err := twin.Parse(p.twinRun, p.session, line)
 	if invalid, ok := errors.AsType[*errdefs.CommandError](err); ok {
-		if utf8.RuneCountInString(line) == 1 && a.HasKey(line) {
-			p.Message = a.look.t("notice.is-key", "key", line)
+		if utf8.RuneCountInString(line) == 1 && p.keys.find(line) != nil {
+			p.prompt.Message = p.look.t("notice.is-key", "key", line)
 		} else {
-			p.Reject(typed, invalid)
+			p.prompt.Reject(typed, invalid)
 		}
 		return
 	}
-	p.Open = false
-	line = addVia(line, call, a.display.selection.Member)
+	p.prompt.Open = false
+	line = addVia(line, call, p.display.selection.Member)
 	if call != nil && call.Command == nil && (call.Action == command.Recreate || call.Action == command.Load) {
-		a.confirmLeave(func() { p.run(line) })
+		p.confirmLeave(func() { p.run(line) })
 		return
 	}
 	p.run(line)
@@ -120,37 +123,35 @@ func addVia(line string, c *command.Call, selected raft.ID) string {
 
 // run executes a command line that the user typed, and dismisses confirmation dialogs. If the command changes the
 // session's position, run also closes all other dialogs and switches from the home screen to free play.
-func (p *prompt) run(line string) {
-	a := p.app
-	s, pos, mode, open := a.session, a.session.Pos(), a.mode, slices.DeleteFunc(a.dialogs, dialog.IsConfirm)
-	a.dialogs = nil
-	a.exec.run(line)
+func (p *lineReader) run(line string) {
+	s, pos, mode, open := p.session, p.session.Pos(), p.mode, slices.DeleteFunc(p.dialogs, dialog.IsConfirm)
+	p.dialogs = nil
+	p.exec.run(line)
 	switch {
-	case a.mode != mode:
-	case a.session == s && s.Pos() == pos:
-		a.dialogs = append(open, a.dialogs...)
+	case p.mode != mode:
+	case p.session == s && s.Pos() == pos:
+		p.dialogs = append(open, p.dialogs...)
 	default:
-		a.leaveHome()
+		p.mode.leaveHome()
 	}
 }
 
 // rejectCommand reports whether an answer looks like a command, and if so explains how to enter commands.
-func (p *prompt) rejectCommand(line string) bool {
+func (p *lineReader) rejectCommand(line string) bool {
 	isCommand := strings.HasPrefix(line, ":") || strings.Contains(line, " ") && dialog.TypedSpec(line).Name != ""
 	if isCommand {
-		p.Message = p.app.look.t("notice.command-in-answer")
+		p.prompt.Message = p.look.t("notice.command-in-answer")
 	}
 	return isCommand
 }
 
-func (p *prompt) submitBreakpoint(source string) {
-	a := p.app
+func (p *lineReader) submitBreakpoint(source string) {
 	pred, err := command.CompilePredicate(source)
 	if err != nil {
-		p.Message = i18n.Error(a.look.lang, err)
+		p.prompt.Message = i18n.Error(p.look.lang, err)
 		return
 	}
-	p.Open = false
-	a.clock.breakpoint, a.clock.running = pred, true
-	a.notices.info(a.look.t("notice.break-when") + source)
+	p.prompt.Open = false
+	p.clock.breakpoint, p.clock.running = pred, true
+	p.notices.info(p.look.t("notice.break-when") + source)
 }

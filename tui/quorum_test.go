@@ -24,7 +24,7 @@ func TestQuorumFollowsTheRule(t *testing.T) {
 			t.Errorf("without %v the dialog does not say %q:\n%s", test.off, test.cut, got)
 		}
 		s.press("esc").write("crash n3 n4 n5")
-		if got := (faults{s.m}).noQuorum(); test.few == "" && got != "" || !strings.Contains(got, test.few) {
+		if got := s.m.faults.noQuorum(); test.few == "" && got != "" || !strings.Contains(got, test.few) {
 			t.Errorf("without %v and with two members left: %q, want %q", test.off, got, test.few)
 		}
 	}

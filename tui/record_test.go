@@ -18,7 +18,7 @@ func TestClip(t *testing.T) {
 	s.m.opt.Record = func(Clip) (string, error) { return "", nil }
 	s.write("show member").press("3", "R")
 	got := s.m.effects.clip
-	history{s.m}.recorded("etcdscope-1.gif", nil)
+	s.m.history.recorded("etcdscope-1.gif", nil)
 	if got.View != cue.Member || got.Member != 3 {
 		t.Errorf("the clip shows n%d in the view %s", got.Member, got.View)
 	}
@@ -52,6 +52,6 @@ func TestClip(t *testing.T) {
 		t.Error("nobody sees the leader fall")
 	}
 
-	history{s.m}.recorded("", errors.New("no space left on device"))
+	s.m.history.recorded("", errors.New("no space left on device"))
 	s.want("no space left on device")
 }

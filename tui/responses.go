@@ -8,17 +8,19 @@ import (
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/etcdctl"
+	"etcdscope/cluster/event"
 	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/reply"
-	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )
 
 // responses tracks the user's client requests and shows each response when it arrives.
 type responses struct {
+	*runs
 	pending []pendingRequest
 	etcdctl etcdctl.Printer // prints responses to requests typed in etcdctl syntax
+	button  uint64          // ID of the event in which a button of the web page issued the last read or write
 }
 
 type pendingRequest struct {
@@ -26,13 +28,38 @@ type pendingRequest struct {
 	fromKey bool
 }
 
-func (r *responses) await(ops api.OpRange, fromKey bool) {
-	r.pending = append(r.pending, pendingRequest{ops, fromKey})
+func (r *responses) reset() { *r = responses{runs: r.runs} }
+
+// track starts tracking the requests, if any, that the command in e has issued. The outcome of a button's request is
+// shown as a sentence instead of a notice, because button users do not know the command syntax.
+func (r *responses) track(e *event.Event, fromKey bool) {
+	switch ops := r.etcdctl.Track(e); {
+	case ops == api.OpRange{}:
+	case fromKey && r.opt.Buttons && r.inFreePlay() && !r.hasTwin():
+		r.button = r.session.Pos()
+	default:
+		r.pending = append(r.pending, pendingRequest{ops, fromKey})
+	}
 }
 
-// show shows the newest response to a tracked request as a notice, formatted for a screen of the given width. It stops
-// tracking requests that are no longer in the history.
-func (r *responses) show(v *state.View, n *notices, width int) {
+// buttonRequest returns the last read or write issued by a button, or nil.
+func (r *responses) buttonRequest() *api.Op {
+	if r.button == 0 {
+		return nil
+	}
+	for _, op := range slices.Backward(r.session.View().Ops) {
+		// Also check the operation's type, because after a rewind a different request may have the same event ID.
+		if op.CallEvent == r.button && (op.IsGet() || op.Kind() == opcode.ClientPut) {
+			return op
+		}
+	}
+	return nil
+}
+
+// show shows the newest response to a tracked request as a notice. It stops tracking requests that are no
+// longer in the history.
+func (r *responses) show() {
+	v, n, width := r.session.View(), &r.notices, r.w
 	for _, out := range r.etcdctl.Print(v) {
 		n.info("$ " + out.Command)
 		printed := frame.WrapOutput(strings.Split(strings.TrimSuffix(out.Text, "\n"), "\n"), width-4)

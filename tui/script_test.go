@@ -150,7 +150,7 @@ func (s *user) do(line string) {
 	case "type":
 		s.write(rest)
 	case "paste":
-		s.m.prompt.paste(strings.NewReplacer(`\n`, "\n", `\r`, "\r").Replace(rest))
+		s.m.reader.paste(strings.NewReplacer(`\n`, "\n", `\r`, "\r").Replace(rest))
 	case "pass":
 		d, err := time.ParseDuration(rest)
 		if err != nil {
@@ -303,7 +303,7 @@ func (s *user) says() string {
 	if name := m.display.main.Current(); name != cue.Cluster {
 		out += " | " + name + " view"
 	}
-	if m.twin.focusedPanel().Inspecting() {
+	if m.display.focusedPanel().Inspecting() {
 		out += " | inspector"
 	}
 	if m.prompt.Open {

@@ -153,12 +153,12 @@ func TestPromptKeepsSecrets(t *testing.T) {
 			})
 		}
 		for _, line := range typedSecrets {
-			v.asks(func(m *App) { m.dialogs = nil; m.prompt.Start(""); m.prompt.paste(line) })
+			v.asks(func(m *App) { m.dialogs = nil; m.prompt.Start(""); m.reader.paste(line) })
 			v.Key("end")
 			look()
 			v.Key("enter")
 			look()
-			v.asks(func(m *App) { m.prompt.Start(""); m.prompt.key("up") })
+			v.asks(func(m *App) { m.prompt.Start(""); m.reader.key("up") })
 			v.Key("end")
 			look()
 			v.asks(func(m *App) {

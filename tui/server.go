@@ -6,6 +6,7 @@ import (
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/serving"
@@ -14,55 +15,45 @@ import (
 // serverController serves the etcd gRPC API of the session to external clients such as etcdctl.
 type serverController struct {
 	noHooks
-	app       *App
-	listeners *serving.Listeners // nil while the ports are closed
+	*runs
+	clock     *playClock
+	exec      *executor
+	responses *responses
 
 	confirmed bool // whether the user confirmed a command that invalidates earlier responses
 	serveNext bool // whether to serve queued requests after the running command
 }
 
-func (c *serverController) active() bool { return c.listeners != nil }
-
-// lesson returns the current lesson if it uses gRPC, and nil otherwise.
-func (c *serverController) lesson() *lessonMode {
-	if l := c.app.lesson(); l != nil && l.usesGRPC() {
-		return l
-	}
-	return nil
-}
-
 // open starts listening. port is the port of member n1; 0 selects the default.
 func (c *serverController) open(port int) (err error) {
-	a := c.app
-	if a.opt.ServerConfig == nil || a.opt.Loop == nil {
+	if c.opt.ServerConfig == nil || c.opt.Loop == nil {
 		return &errdefs.CommandError{Reason: errdefs.NotServing}
 	}
-	if c.active() && port == 0 {
+	if c.isServing() && port == 0 {
 		return nil
 	}
 	c.close()
-	offer := a.opt.ServerConfig
-	if c.lesson() != nil {
+	offer := c.opt.ServerConfig
+	if c.mode.traits().servesGRPC {
 		offer = offer.ForLessons
 	}
-	c.listeners, err = serving.Open(offer, a.session, port, a.opt.Loop.wake)
+	c.listeners, err = serving.Open(offer, c.session, port, c.opt.Loop.wake)
 	return err
 }
 
 // openForLesson starts the gRPC listeners for a lesson. If the platform cannot listen on ports, the learner enters
 // requests at the prompt instead. For a lesson from an untrusted file, openForLesson first asks the user for consent.
-func (c *serverController) openForLesson(l *lessonMode) {
-	a := c.app
-	if a.opt.ServerConfig == nil || a.opt.Loop == nil {
+func (c *serverController) openForLesson(p *lessons.Player) {
+	if c.opt.ServerConfig == nil || c.opt.Loop == nil {
 		return
 	}
-	l.player.BeforeJump(func(s *session.Session) { c.listeners.Disconnect(s) })
-	open := func() { a.notices.report(c.open(0)) }
-	if l.player.Lesson().BuiltIn {
+	p.BeforeJump(func(s *session.Session) { c.listeners.Disconnect(s) })
+	open := func() { c.notices.report(c.open(0)) }
+	if p.Lesson().BuiltIn {
 		open()
 		return
 	}
-	a.dialogs.Open(&dialog.Confirm{Text: a.look.t("serve.lesson-asks"), Yes: open, GrantsAccess: true})
+	c.dialogs.Open(&dialog.Confirm{Text: c.look.t("serve.lesson-asks"), Yes: open, GrantsAccess: true})
 }
 
 func (c *serverController) close() {
@@ -77,10 +68,10 @@ func (c *serverController) beforeCommand(line string, call *command.Call) bool {
 		c.serveCommand(call)
 		return true
 	case call.Action == command.Twin:
-	case c.confirm(call, func() { c.app.exec.run(line) }):
+	case c.confirm(call, func() { c.exec.run(line) }):
 		return true
 	case !c.confirmed || call.Command != nil:
-		c.app.notices.report(c.listeners.BeforeCommand(call))
+		c.notices.report(c.listeners.BeforeCommand(call))
 		c.serveNext = true
 	}
 	return false
@@ -94,36 +85,34 @@ func (c *serverController) afterCommand() {
 }
 
 func (c *serverController) serveCommand(call *command.Call) {
-	a := c.app
 	if call.Name == "off" {
 		c.close()
-		a.notices.info(a.look.t("serve.closed"))
+		c.notices.info(c.look.t("serve.closed"))
 		return
 	}
 	if err := c.open(call.N); err != nil {
-		a.notices.report(err)
+		c.notices.report(err)
 		return
 	}
-	a.leaveHome()
-	a.clock.running = true
-	a.showText(a.look.t("serve.title"), c.listeners.Welcome(a.look.lang))
+	c.mode.leaveHome()
+	c.clock.running = true
+	c.showText(c.look.t("serve.title"), c.listeners.Welcome(c.look.lang))
 }
 
 // confirm asks the user for confirmation if call would invalidate responses already sent to external clients, and
 // reports whether it asked. It calls do if the user agrees. If one key press issues several such calls, a single dialog
 // confirms them all.
 func (c *serverController) confirm(call *command.Call, do func()) bool {
-	a := c.app
 	if c.confirmed || !c.listeners.WouldDisconnect(call) {
 		return false
 	}
 	earlier := func() {}
-	if ask, ok := a.dialogs.Top().(*dialog.Confirm); ok && ask.GrantsAccess {
+	if ask, ok := c.dialogs.Top().(*dialog.Confirm); ok && ask.GrantsAccess {
 		earlier = ask.Yes
-		a.dialogs.Close()
+		c.dialogs.Close()
 	}
-	text := serving.Confirmation(a.look.lang, a.session, call, c.listeners.Connected())
-	a.dialogs.Open(&dialog.Confirm{GrantsAccess: true, Text: text, Yes: func() {
+	text := serving.Confirmation(c.look.lang, c.session, call, c.listeners.Connected())
+	c.dialogs.Open(&dialog.Confirm{GrantsAccess: true, Text: text, Yes: func() {
 		earlier()
 		c.confirmed = true
 		do()
@@ -135,38 +124,36 @@ func (c *serverController) confirm(call *command.Call, do func()) bool {
 
 // serve passes the queued requests of external clients to the session.
 func (c *serverController) serve(now time.Time) {
-	a := c.app
-	if !c.active() {
+	if !c.isServing() {
 		return
 	}
-	a.dirty = true
-	if l := c.lesson(); l != nil {
-		c.serveLesson(l, now)
+	c.dirty = true
+	if c.mode.traits().servesGRPC {
+		c.serveLesson(now)
 		return
 	}
-	restored, err := c.listeners.Serve(a.session, now)
-	if a.notices.report(err); restored != 0 {
-		a.clock.sync()
-		a.exec.responses.pending, a.clock.running = nil, true
-		a.notices.info(a.look.t("serve.restored", "n", restored))
+	restored, err := c.listeners.Serve(c.session, now)
+	if c.notices.report(err); restored != 0 {
+		c.clock.sync()
+		c.responses.pending, c.clock.running = nil, true
+		c.notices.info(c.look.t("serve.restored", "n", restored))
 	}
 }
 
 // serveLesson serves requests from external clients during a lesson. Such a request counts as an action of the learner,
 // so if the session was rewound, serveLesson first seeks to the end of the history.
-func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
-	a := c.app
+func (c *serverController) serveLesson(now time.Time) {
 	if c.listeners.HasLessonRequest() {
-		a.clock.endPlayback()
-		if a.session.Pos() < a.session.End() {
-			a.notices.report(a.session.Seek(a.session.End()))
-			a.clock.sync()
+		c.clock.endPlayback()
+		if c.session.Pos() < c.session.End() {
+			c.notices.report(c.session.Seek(c.session.End()))
+			c.clock.sync()
 		}
-		a.notices.clear()
-		defer l.runAfterMove()
+		c.notices.clear()
+		defer c.mode.runAfterMove()
 	}
-	_, err := c.listeners.Serve(a.session, now)
-	a.notices.report(err)
+	_, err := c.listeners.Serve(c.session, now)
+	c.notices.report(err)
 }
 
 // serveWithin advances the clock by all but 2 ms of the elapsed wall time, submits the queued external requests, and
@@ -174,8 +161,8 @@ func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
 // same tick instead of waiting for a coarse operating system timer.
 func (c *serverController) serveWithin(wall time.Duration, now time.Time) time.Duration {
 	const reserve = 2 * time.Millisecond
-	if c.active() && wall > reserve {
-		c.app.clock.advance(wall - reserve)
+	if c.isServing() && wall > reserve {
+		c.clock.advance(wall - reserve)
 		wall = reserve
 	}
 	c.serve(now)
@@ -185,9 +172,8 @@ func (c *serverController) serveWithin(wall time.Duration, now time.Time) time.D
 // drawFooter shows the waiting clients or, if there are none, how to connect. During a gRPC lesson,
 // lessonMode.drawFooter draws the footer instead.
 func (c *serverController) drawFooter(r frame.Rect) frame.Rect {
-	a := c.app
-	if c.lesson() != nil && !a.web.externalText {
+	if c.mode.traits().servesGRPC && !c.externalText {
 		return r
 	}
-	return c.listeners.Draw(a.frame, r, &a.look.theme, a.look.lang, a.clock.advancing())
+	return c.listeners.Draw(c.frame, r, &c.look.theme, c.look.lang, c.clock.advancing())
 }

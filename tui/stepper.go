@@ -12,50 +12,45 @@ import (
 )
 
 // stepper implements the keys that step through the history to the next or previous important event.
-type stepper struct{ app *App }
+type stepper struct {
+	*runs
+	clock    *playClock
+	composer *composer
+	exec     *executor
+}
 
-func (s stepper) next() {
-	a := s.app
+func (s *stepper) next() {
 	s.animate(func() {
-		a.notices.lastErr = nil
-		from := a.session.Pos()
-		if s.skipRepeats("next"); errors.Is(a.notices.lastErr, errdefs.NoActivity) && a.session.Pos() == from {
+		s.notices.lastErr = nil
+		from := s.session.Pos()
+		if s.skipRepeats("next"); errors.Is(s.notices.lastErr, errdefs.NoActivity) && s.session.Pos() == from {
 			s.finishBackgroundWork()
 		}
 	})
 }
 
-func (s stepper) previous() { s.animate(func() { s.skipRepeats("prev") }) }
-
-// blocked returns the reason why the "next" key is disabled, or "".
-func (s stepper) blocked() string {
-	if l := s.app.lesson(); l != nil {
-		return l.blocksTime()
-	}
-	return ""
-}
+func (s *stepper) previous() { s.animate(func() { s.skipRepeats("prev") }) }
 
 // animate calls move, which changes the session's position, and animates the transition. If a playback is in progress,
 // animate ends it instead.
-func (s stepper) animate(move func()) {
-	a := s.app
-	if a.Playing() {
-		a.clock.endPlayback()
+func (s *stepper) animate(move func()) {
+	if s.clock.player.Playing() {
+		s.clock.endPlayback()
 		return
 	}
-	if a.opt.ReducedMotion || a.twin.active() {
+	if s.opt.ReducedMotion || s.hasTwin() {
 		move()
 		return
 	}
-	clone, err := a.session.Clone()
+	clone, err := s.session.Clone()
 	if move(); err != nil {
 		return
 	}
-	if a.session.Now() == clone.Now() || a.notices.failed {
-		a.notices.report(clone.Close())
+	if s.session.Now() == clone.Now() || s.notices.failed {
+		s.notices.report(clone.Close())
 		return
 	}
-	a.clock.player.Transition(clone, a.session.Now())
+	s.clock.player.Transition(clone, s.session.Now())
 }
 
 // maxRepeats is the maximum number of events with the same headline that one key press skips.
@@ -63,15 +58,14 @@ const maxRepeats = 5
 
 // skipRepeats repeats a step command until the banner's headline changes. In a lesson the command runs only once,
 // because lessons count the learner's commands.
-func (s stepper) skipRepeats(line string) {
-	a := s.app
+func (s *stepper) skipRepeats(line string) {
 	before := s.headline()
-	a.exec.run(line)
+	s.exec.run(line)
 	for range maxRepeats {
-		if a.lesson() != nil || s.headline() != before || a.notices.failed || a.session.Pos() == 0 {
+		if s.mode.traits().guided || s.headline() != before || s.notices.failed || s.session.Pos() == 0 {
 			return
 		}
-		a.exec.run(line)
+		s.exec.run(line)
 	}
 }
 
@@ -81,8 +75,8 @@ type headline struct {
 	value explain.Value
 }
 
-func (s stepper) headline() headline {
-	instant := s.app.display.input().Instant
+func (s *stepper) headline() headline {
+	instant := s.composer.input().Instant
 	instant.Paused = true
 	now := explain.SituationAfterEvent(&instant)
 	return headline{now.Kind, now.Member, now.Value}
@@ -91,21 +85,20 @@ func (s stepper) headline() headline {
 // finishBackgroundWork runs the simulation until the members have applied their pending entries or, if none are
 // pending, until the next backend commits end. The "next" key falls back on this when no important event is ahead,
 // because applies and backend commits can continue after the client has received its response.
-func (s stepper) finishBackgroundWork() {
-	a := s.app
-	applied, flushed, err := backgroundWork(a.session)
-	target, text := applied, a.look.t("notice.followers-applied")
+func (s *stepper) finishBackgroundWork() {
+	applied, flushed, err := backgroundWork(s.session)
+	target, text := applied, s.look.t("notice.followers-applied")
 	if applied == 0 {
-		target, text = flushed, a.look.t("notice.backend-committed")
+		target, text = flushed, s.look.t("notice.backend-committed")
 	}
 	if err != nil || target == 0 {
-		a.notices.report(err)
+		s.notices.report(err)
 		return
 	}
-	_, err = a.mode.runTo(target)
-	a.notices.info(text)
-	a.clock.sync()
-	a.notices.report(err)
+	_, err = s.mode.runTo(target)
+	s.notices.info(text)
+	s.clock.sync()
+	s.notices.report(err)
 }
 
 // backgroundWork looks ahead in a clone of s. It returns the last times at which a member applies an entry and at which
@@ -141,12 +134,14 @@ func backgroundWork(s *session.Session) (applied, flushed clock.Time, err error)
 
 // cycleDetail switches to the next event level. The level determines how important an event must be for the step keys
 // to stop at it.
-func (s stepper) cycleDetail() {
-	a := s.app
-	next := a.session.Detail() + 1
+func (s *stepper) cycleDetail() {
+	next := s.session.Detail() + 1
 	if next > event.LevelSummary {
 		next = event.LevelBytes
 	}
-	a.session.SetDetail(next)
-	a.notices.info(a.look.t("notice.detail") + a.look.t("detail."+next.String()))
+	s.session.SetDetail(next)
+	s.notices.info(s.look.t("notice.detail") + s.look.t("detail."+next.String()))
 }
+
+// blocked returns the reason why the "next" key is disabled, or "".
+func (s *stepper) blocked() string { return s.mode.blocksTime() }

@@ -23,14 +23,14 @@ func TestTwinsTellWhatIsLost(t *testing.T) {
 			}
 			s.m.notices.clear()
 			c := &s.m.twin.comparison
-			if !c.LostInSecondRun || !s.m.twin.rightFocused {
+			if !c.LostInSecondRun || !s.m.rightFocused {
 				t.Fatalf("the right run has not lost the write:\n%s", s.text())
 			}
 			s.reads(i18n.LostInRun(lang, &c.Lost, true), i18n.Divergence(lang, c))
 			if size[0] == 120 && lang == i18n.English {
 				golden(t, "twin", s.text())
 			}
-			if e := s.press("w").m.explainer.current(); !e.right {
+			if e := s.press("w").m.explanation(); !e.right {
 				t.Fatalf("w explains the left run:\n%s", s.text())
 			}
 			s.want(i18n.Text("screen.why").In(lang))

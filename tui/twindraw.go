@@ -12,10 +12,9 @@ import (
 // draw draws a twin run from top to bottom: a text that compares the two runs, the name of each run, and the screens of
 // both runs or, in a narrow window, of the focused run only.
 func (t *twinController) draw(r frame.Rect) {
-	a := t.app
-	panels := [2]*panel{&a.display.main, &t.right}
-	inputs := [2]*screen.Input{a.display.input(), t.rightInput()}
-	if e := a.explainer.current(); a.driver.captioned() && (e == nil || e.right) {
+	panels := [2]*panel{&t.display.main, &t.display.right}
+	inputs := [2]*screen.Input{t.composer.input(), t.composer.rightInput()}
+	if e := t.explanation(); t.driver.captioned() && (e == nil || e.right) {
 		inputs[0].Cue = nil // drawComparison shows the caption above both runs
 	}
 	focused := 0
@@ -28,10 +27,10 @@ func (t *twinController) draw(r frame.Rect) {
 	for side, p := range panels {
 		switch {
 		case !t.narrow():
-			p.Draw(a.frame, halves[side], inputs[side])
+			p.Draw(t.frame, halves[side], inputs[side])
 			t.drawName(nameRects[side], side, side == focused, "")
 		case side == focused:
-			p.Draw(a.frame, body, inputs[side])
+			p.Draw(t.frame, body, inputs[side])
 			t.drawName(nameRects[side], side, true, "")
 		default:
 			p.Update(inputs[side])
@@ -40,22 +39,22 @@ func (t *twinController) draw(r frame.Rect) {
 		}
 	}
 	if !t.narrow() {
-		a.frame.VLine(halves[0].Right(), body.Y, body.H, a.look.theme.Colors.Line, '│')
+		t.frame.VLine(halves[0].Right(), body.Y, body.H, t.look.theme.Colors.Line, '│')
 	}
 }
 
 // drawComparison describes where the runs diverge and any lost write, and returns the area below the text.
 func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
-	a, c := t.app, &t.comparison
-	colors := &a.look.theme.Colors
+	c := &t.comparison
+	colors := &t.look.theme.Colors
 	write := func(style frame.Style, text string) {
-		_, r = r.SplitTop(a.frame.TextWrap(r.Inset(1, 0), style, text))
+		_, r = r.SplitTop(t.frame.TextWrap(r.Inset(1, 0), style, text))
 	}
-	switch divergence := i18n.Divergence(a.look.lang, c); {
-	case a.driver.captioned():
-		write(colors.Strong, a.driver.caption())
+	switch divergence := i18n.Divergence(t.look.lang, c); {
+	case t.driver.captioned():
+		write(colors.Strong, t.driver.caption())
 	case c.Lost.Kind != explain.Nothing:
-		write(colors.Fault.Solid, i18n.LostInRun(a.look.lang, &c.Lost, c.LostInSecondRun))
+		write(colors.Fault.Solid, i18n.LostInRun(t.look.lang, &c.Lost, c.LostInSecondRun))
 		write(colors.Dim, divergence)
 	case c.Divergence.Kind != explain.Nothing:
 		write(colors.Strong, divergence)
@@ -68,17 +67,17 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 // drawName draws the title above one of the two runs. The title states how that run differs from the other and may be
 // followed by a headline.
 func (t *twinController) drawName(r frame.Rect, side int, focused bool, headline string) {
-	a, d := t.app, t.run.Difference()
-	names := i18n.RunLabels(a.look.lang, d.Change, d.CommandSummary(), a.session.View().Config,
-		t.run.Right().View().Config)
-	hue, text := a.look.theme.Colors.Neutral, names[side]
+	d := t.twinRun.Difference()
+	names := i18n.RunLabels(t.look.lang, d.Change, d.CommandSummary(), t.session.View().Config,
+		t.twinRun.Right().View().Config)
+	hue, text := t.look.theme.Colors.Neutral, names[side]
 	if t.violated()[side] {
-		hue, text = a.look.theme.Colors.Fault, string(a.look.theme.Glyph.No)+" "+text
+		hue, text = t.look.theme.Colors.Fault, string(t.look.theme.Glyph.No)+" "+text
 	}
 	style := hue.Soft
 	if focused {
 		style = hue.Solid
 	}
-	a.frame.Fill(r, style, ' ')
-	a.frame.TextIn(r.Inset(1, 0), frame.Left, style, strings.TrimSpace(text+"  "+headline))
+	t.frame.Fill(r, style, ' ')
+	t.frame.TextIn(r.Inset(1, 0), frame.Left, style, strings.TrimSpace(text+"  "+headline))
 }

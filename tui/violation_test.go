@@ -39,7 +39,7 @@ func TestViolationIsExplained(t *testing.T) {
 			s := lostRun(t, lang, size[0], size[1])
 			first := s.m.session.Violations()[0]
 			s.reads(i18n.Invariant(lang, first.Name), i18n.Text("screen.see-how").In(lang))
-			if s.press("!"); s.m.explainer.current().why.Situation.Violation.Name != first.Name {
+			if s.press("!"); s.m.explanation().why.Situation.Violation.Name != first.Name {
 				t.Fatalf("! does not explain %s:\n%s", first.Name, s.text())
 			}
 			s.readsExplanation()

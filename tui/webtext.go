@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"etcdscope/lessons/i18n"
-	"etcdscope/tui/lessonpage"
 	"etcdscope/tui/screentext"
 	"etcdscope/tui/view/inspector"
 	"etcdscope/tui/web/buttons"
@@ -18,8 +17,8 @@ func (a *App) ScreenText() (p screentext.Page) {
 		return p
 	}
 	p = a.web.page()
-	if p.Text == "" && (a.atHome() || a.dialogs.Top() == nil || a.explainer.current() != nil) {
-		focused := a.twin.focusedPanel()
+	if p.Text == "" && (a.atHome() || a.dialogs.Top() == nil || a.explanation() != nil) {
+		focused := a.display.focusedPanel()
 		banner := focused.BannerText(&focused.in)
 		p.Headline, p.Text = strings.TrimSpace(banner.Name+" "+banner.Headline), banner.Text
 	}
@@ -52,19 +51,18 @@ func (a *App) Choose(i int, text string) {
 
 // page returns the text and choices of the component that has the keyboard focus.
 func (w *webController) page() (p screentext.Page) {
-	a := w.app
-	switch top := a.dialogs.Top(); {
+	switch top := w.dialogs.Top(); {
 	case top != nil:
-		p = top.ScreenText(&a.dialogs, a.canvas())
-		if p.PlaceAsOverlay(); a.atHome() && len(a.dialogs) == 1 {
-			p.AddChoices(buttons.OpenFileButton(a.look.lang))
+		p = top.ScreenText(&w.dialogs, w.canvas())
+		if p.PlaceAsOverlay(); w.atHome() && len(w.dialogs) == 1 {
+			p.AddChoices(buttons.OpenFileButton(w.look.lang))
 		}
-	case a.driver.active() && a.driver.Choices != nil:
-		p.Choices = a.driver.Choices()
-	case a.clock.scripted():
-		p.Choices = []screentext.Choice{{Key: "enter", Text: a.look.t("screen.skip-playback")}}
-		if n, _ := a.DemoSegment(); n > 0 {
-			p.Title = a.lesson().player.Lesson().Title.In(a.look.lang)
+	case w.driver.active() && w.driver.Choices != nil:
+		p.Choices = w.driver.Choices()
+	case w.clock.scripted():
+		p.Choices = []screentext.Choice{{Key: "enter", Text: w.look.t("screen.skip-playback")}}
+		if n, _ := w.clock.player.Segment(); n > 0 {
+			p.Title = w.mode.lessonTitle()
 		}
 	default:
 		p = w.playPage()
@@ -74,15 +72,12 @@ func (w *webController) page() (p screentext.Page) {
 
 // playPage returns the page of a lesson or of free play.
 func (w *webController) playPage() (p screentext.Page) {
-	a := w.app
-	focused := a.twin.focusedPanel()
-	if l := a.lesson(); l != nil {
-		v, style := l.player.View(), l.style()
-		p.Title = lessonpage.Title(&v, style)
-		p.Lines, p.Choices = lessonpage.New(&v, style).ScreenText()
-	} else if (!a.display.onCluster() || focused.Inspecting()) && !a.clock.animating() {
+	focused := w.display.focusedPanel()
+	if w.mode.traits().guided {
+		p = w.mode.page()
+	} else if (!w.display.onCluster() || focused.Inspecting()) && !w.clock.animating() {
 		// Describe the view only while paused, because constantly changing text is unreadable.
-		p.Title = a.look.t("view." + focused.Current() + ".tab")
+		p.Title = w.look.t("view." + focused.Current() + ".tab")
 		lines := focused.Describe(focused.Current(), &focused.in)
 		if focused.Inspecting() {
 			lines = inspector.Describe(&focused.in.Input)
@@ -91,7 +86,7 @@ func (w *webController) playPage() (p screentext.Page) {
 			p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Detail, Text: line})
 		}
 	}
-	if text := a.deviation(math.MaxInt16); text != "" { // the frame may show only an abbreviation
+	if text := w.composer.deviation(math.MaxInt16); text != "" { // the frame may show only an abbreviation
 		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Warning, Text: text})
 	}
 	w.buttonState().AddTo(&p)
@@ -100,10 +95,9 @@ func (w *webController) playPage() (p screentext.Page) {
 
 // noticeLines returns the notice, the outcome of the tracked request and the violated invariant.
 func (w *webController) noticeLines() (lines []screentext.Line) {
-	a := w.app
-	if a.notices.visible() {
-		line := screentext.Line{Text: a.notices.text}
-		if a.notices.failed {
+	if w.notices.visible() {
+		line := screentext.Line{Text: w.notices.text}
+		if w.notices.failed {
 			line.Kind = screentext.Warning
 		}
 		lines = append(lines, line)
@@ -111,13 +105,13 @@ func (w *webController) noticeLines() (lines []screentext.Line) {
 	if text := w.outcome(); text != "" {
 		lines = append(lines, screentext.Line{Text: text})
 	}
-	for _, text := range a.notices.lines {
+	for _, text := range w.notices.lines {
 		lines = append(lines, screentext.Line{Text: text})
 	}
-	if all := a.explainer.violations(); len(all) > 0 && a.lesson() == nil && a.dialogs.Top() == nil {
-		name := i18n.Invariant(a.look.lang, all[a.explainer.featuredIndex(all)].Name)
+	if all := w.explainer.violations(); len(all) > 0 && !w.mode.traits().guided && w.dialogs.Top() == nil {
+		name := i18n.Invariant(w.look.lang, all[w.explainer.featuredIndex(all)].Name)
 		lines = append(lines, screentext.Line{
-			Kind: screentext.Bad, Mark: string(a.look.theme.Glyph.No), Text: a.look.t("play.broken", "promise", name),
+			Kind: screentext.Bad, Mark: string(w.look.theme.Glyph.No), Text: w.look.t("play.broken", "promise", name),
 		})
 	}
 	return lines
