@@ -293,18 +293,6 @@ func (c *Cluster) Close() error {
 	return first
 }
 
-// opBytes is the estimated memory use of one operation, across the client, the members and their views.
-const opBytes = 1 << 10
-
-// Bytes returns an estimate of the memory that c does not share with its clones.
-func (c *Cluster) Bytes() int64 {
-	total := 64<<10 + c.queue.Bytes() + int64(len(c.clients.Ops))*opBytes
-	for _, m := range c.members {
-		total += m.MemoryBytes() + 8<<10
-	}
-	return total
-}
-
 // proposalRing maps recent log entries to the client operations that proposed them, so that replication events can be
 // attributed to an operation.
 type proposalRing struct {

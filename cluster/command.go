@@ -20,6 +20,9 @@ func (c *Cluster) Do(cmd control.Command, e *event.Event) error {
 		return err
 	}
 	c.now = max(c.now, cmd.At)
+	if cmd.ClientAction != nil && cmd.ClientAction.External() {
+		c.useServedQuota()
+	}
 	kept := cmd
 	*e = event.Event{ID: c.events + 1, At: c.now, Kind: event.UserCommand, Payload: &kept}
 	c.execute(&kept, e)

@@ -66,9 +66,12 @@ func (c *Cluster) send(msg *transport.Message) {
 	})
 }
 
+// sentArenaLen is small, because one event keeps all the messages in its arena alive, and they can be large.
+const sentArenaLen = 16
+
 func (c *Cluster) appendSent(e *event.Event, msg *transport.Message) {
 	if len(c.sentArena)+len(e.Sent)+1 > cap(c.sentArena) {
-		c.sentArena = make([]*transport.Message, 0, 512+len(e.Sent))
+		c.sentArena = make([]*transport.Message, 0, sentArenaLen+len(e.Sent))
 	}
 	start := len(c.sentArena)
 	if len(e.Sent) > 0 && start >= len(e.Sent) && &c.sentArena[start-len(e.Sent)] == &e.Sent[0] {

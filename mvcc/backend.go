@@ -67,6 +67,9 @@ func OpenBytes(dir string, data []byte) (*Backend, error) {
 	if err := b.recount(); err != nil {
 		return nil, errors.Join(err, b.Close())
 	}
+	if b.counts[keyBucketAt] > maxImportedRows {
+		return nil, errors.Join(errTooManyRows, b.Close())
+	}
 	return b, nil
 }
 
@@ -172,6 +175,12 @@ func (b *Backend) ImageBytes() int64 {
 
 // WriteTo writes the db file as of the last commit to w.
 func (b *Backend) WriteTo(w io.Writer) (int64, error) {
+	if b.db == nil && b.image != nil && b.broken == nil { // a snapshot, which nobody closes, must not create a file
+		if err := b.image.verify(); err != nil {
+			return 0, err
+		}
+		return b.image.WriteTo(w)
+	}
 	if err := b.ensureOpen(); err != nil {
 		return 0, err
 	}

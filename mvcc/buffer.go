@@ -80,9 +80,12 @@ func (b *buffer) deletes() bool {
 	return slices.ContainsFunc(b.rows, func(r bucketRow) bool { return r.deleted })
 }
 
+// maxScratch is the size in bytes up to which a buffer is reused for the next commit.
+const maxScratch = 1 << 20
+
 // reset empties the buffer after a commit.
 func (b *buffer) reset() {
-	if b.shared {
+	if b.shared || cap(b.encoded) > maxScratch {
 		*b = buffer{}
 		return
 	}

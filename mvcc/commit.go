@@ -80,6 +80,9 @@ func (b *buffer) write(w *rowWriter) error {
 	b.encoded = b.encoded[:0]
 	for i := range b.changes {
 		c := &b.changes[i]
+		if len(c.KV.Value) > maxScratch/16 { // growing the scratch space would copy it again and again
+			b.encoded = make([]byte, 0, c.KV.MemoryBytes())
+		}
 		start := len(b.encoded)
 		b.encoded = c.rowValue(b.encoded)
 		if err := w.add(appendRowKey(row[:0], c.rev, c.Delete), b.encoded[start:]); err != nil {

@@ -21,11 +21,16 @@ type block struct {
 	events []Event
 	subs   []int64
 	sum    digest // sum of the digests of the changes
+
+	values []interned // the large keys and values of the changes
+	bytes  int64      // total length of all keys and values
 }
 
 func (b block) len() int { return len(b.events) }
 
-func (b block) clip() block { return block{slices.Clip(b.events), slices.Clip(b.subs), b.sum} }
+func (b block) clip() block {
+	return block{slices.Clip(b.events), slices.Clip(b.subs), b.sum, slices.Clip(b.values), b.bytes}
+}
 
 func (b block) rev(i int) Revision { return Revision{b.events[i].KV.ModRevision, b.subs[i]} }
 
@@ -34,7 +39,7 @@ func (h *history) share() history {
 	return history{sealed: slices.Clip(h.sealed), tail: h.tail.clip()}
 }
 
-// append adds a change with its digest.
+// append adds a change with its digest. It replaces a large key or value in c by its interned copy.
 func (h *history) append(c *change, d digest) {
 	if h.tail.events == nil {
 		capacity := blockEvents
@@ -43,6 +48,8 @@ func (h *history) append(c *change, d digest) {
 		}
 		h.tail = block{events: make([]Event, 0, capacity), subs: make([]int64, 0, capacity)}
 	}
+	c.KV.Key, c.KV.Value = h.tail.pin(c.KV.Key), h.tail.pin(c.KV.Value)
+	h.tail.bytes += int64(len(c.KV.Key) + len(c.KV.Value))
 	h.tail.events = append(h.tail.events, c.Event)
 	h.tail.subs = append(h.tail.subs, c.rev.Sub)
 	h.tail.sum += d

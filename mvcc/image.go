@@ -15,6 +15,9 @@ var ErrDamaged = errors.New("mvcc: the db file is damaged")
 // differ from the page size of the file.
 const imagePage = 4096
 
+// minInternedFile is the size in bytes from which the pages of a file are interned.
+const minInternedFile = 1 << 20
+
 type pageData [imagePage]byte
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
@@ -24,7 +27,8 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 type image struct {
 	pages  []*pageData
 	sums   []uint32
-	damage error // corruption detected when the image was created
+	pins   []interned // handles of the interned pages; nil for a small file
+	damage error      // corruption detected when the image was created
 }
 
 // readImage copies size bytes from r. Pages that are unchanged from prev, which may be nil, are shared with it. fresh
@@ -32,6 +36,9 @@ type image struct {
 func readImage(r io.ReaderAt, size int64, prev *image) (m *image, fresh int64, err error) {
 	n := int((size + imagePage - 1) / imagePage)
 	m = &image{pages: make([]*pageData, n), sums: make([]uint32, n)}
+	if size >= minInternedFile {
+		m.pins = make([]interned, n)
+	}
 	buf := make([]byte, min(n, 16)*imagePage)
 	for first := 0; first < n; first += 16 {
 		chunk := buf[:min(n-first, 16)*imagePage]
@@ -51,10 +58,17 @@ func readImage(r io.ReaderAt, size int64, prev *image) (m *image, fresh int64, e
 func (m *image) set(i int, p *pageData, prev *image) int64 {
 	if prev != nil && i < len(prev.pages) && *prev.pages[i] == *p {
 		m.pages[i], m.sums[i] = prev.pages[i], prev.sums[i]
+		if m.pins != nil && prev.pins != nil {
+			m.pins[i] = prev.pins[i]
+		}
 		return 0
 	}
-	page := *p
-	m.pages[i], m.sums[i] = &page, crc32.Checksum(page[:], castagnoli)
+	if m.sums[i] = crc32.Checksum(p[:], castagnoli); m.pins == nil {
+		m.pages[i] = new(*p)
+		return imagePage
+	}
+	page, handle := intern(p[:])
+	m.pages[i], m.pins[i] = (*pageData)(page), handle
 	return imagePage
 }
 

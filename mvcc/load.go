@@ -66,11 +66,11 @@ func (r *rowReader) read(kv *KeyValue, rev Revision) error {
 	if !bytes.Equal(k, want) {
 		return fmt.Errorf("%w: no row for revision %v of key %q", ErrDamaged, rev, kv.Key)
 	}
-	got, err := ParseKeyValue(r.arena.keep(v, r.left*len(v)))
+	got, err := parseRowCopy(k, v, &r.arena, r.left*min(len(v), minInterned))
 	if err != nil {
 		return fmt.Errorf("%w: revision %v: %w", ErrDamaged, rev, err)
 	}
-	*kv = got
+	*kv = got.KV
 	r.left--
 	return nil
 }
@@ -83,6 +83,9 @@ const arenaMax = 64 << 10
 
 // keep returns a copy of b. more is an estimate of the bytes still to be copied, including b.
 func (a *arena) keep(b []byte, more int) []byte {
+	if len(b) == 0 {
+		return nil
+	}
 	if cap(*a)-len(*a) < len(b) {
 		*a = make([]byte, 0, max(len(b), min(more, arenaMax)))
 	}
@@ -159,7 +162,7 @@ func (s *Store) historyRows(rows *bolt.Bucket, key, end []byte, from, to int64) 
 		if !inRange(ch.KV.Key, key, end) || s.awaitsDeletion(ch.rev) {
 			continue
 		}
-		if ch, err = parseRow(k, bytes.Clone(v)); err != nil {
+		if ch, err = parseRowCopy(k, v, new(arena), min(len(v), minInterned)); err != nil {
 			return nil, err
 		}
 		events = append(events, ch.Event)

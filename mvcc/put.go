@@ -26,6 +26,9 @@ func (s *Store) Write() *Txn {
 // Put sets the value of key. If needPrev is set, it returns the previous version, or nil if there was none. The store
 // retains key and value, which must not be modified afterwards.
 func (t *Txn) Put(key, value []byte, lease int64, needPrev bool) (prev *KeyValue) {
+	if len(key) >= minInterned {
+		key, _ = intern(key)
+	}
 	before, existed := t.store.index.put(key, t.rev)
 	rev := t.rev.Main
 	kv := KeyValue{Key: key, Value: value, CreateRevision: rev, ModRevision: rev, Version: 1, Lease: lease}
@@ -54,9 +57,9 @@ func headerOf(key []byte, at version) KeyValue {
 // record adds a change, which is already in the index, to the buffer, the history and the digest.
 func (t *Txn) record(c *change) {
 	s := t.store
-	s.buffer.put(c)
 	d := digest(0).change(c)
 	s.history.append(c, d)
+	s.buffer.put(c)
 	s.digest += d
 	t.last = t.rev.Main
 	t.rev.Sub++

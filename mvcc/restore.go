@@ -43,7 +43,7 @@ func (s *Store) restore(tx *bolt.Tx) error {
 	var rows arena
 	c := key.Cursor()
 	for k, v := c.First(); k != nil; k, v = c.Next() {
-		if err := s.restoreRow(k, rows.keep(v, restoreArena)); err != nil {
+		if err := s.restoreRow(k, v, &rows); err != nil {
 			return fmt.Errorf("%w: key bucket: %w", ErrDamaged, err)
 		}
 	}
@@ -61,8 +61,8 @@ func (s *Store) restore(tx *bolt.Tx) error {
 // single row retained by the history keeps its whole block alive.
 const restoreArena = 4 << 10
 
-func (s *Store) restoreRow(k, v []byte) error {
-	c, err := parseRow(k, v)
+func (s *Store) restoreRow(k, v []byte, rows *arena) error {
+	c, err := parseRowCopy(k, v, rows, restoreArena)
 	if err != nil {
 		return err
 	}

@@ -64,7 +64,8 @@ func (v *View) Row(rev Revision) (Row, bool) {
 	return Row{}, false
 }
 
-// Removed returns the newest 256 rows that compactions have removed since the store was opened, oldest first.
+// Removed returns the newest 256 rows that compactions have removed since the store was opened, oldest first. It
+// returns fewer if they are large.
 func (v *View) Removed() []Row {
 	rows := make([]Row, len(v.removed))
 	for i := range v.removed {
@@ -117,8 +118,11 @@ func (h *history) descend(last int64, fn func(Revision, *Event) bool) {
 	}
 }
 
-// removedKept is the maximum number of compacted rows that the store remembers for View.Removed.
-const removedKept = 256
+// The number and the total size in bytes of the compacted rows that the store remembers for View.Removed.
+const (
+	removedKept  = 256
+	removedBytes = 2 << 20
+)
 
 // removedRow is a row that a compaction has removed. The field by holds the revision of that compaction.
 type removedRow struct {
@@ -136,7 +140,11 @@ func (s *Store) noteRemoved(c *compaction) {
 		return len(rows)-len(s.removed) < removedKept
 	})
 	slices.SortFunc(rows, func(a, b removedRow) int { return a.rev.Compare(b.rev) })
-	s.removed = slices.Clone(rows[max(0, len(rows)-removedKept):])
+	first, size := len(rows), int64(0)
+	for ; first > 0 && len(rows)-first < removedKept && size < removedBytes; first-- {
+		size += rows[first-1].KV.MemoryBytes()
+	}
+	s.removed = slices.Clone(rows[first:])
 }
 
 // FileInfo describes a bbolt file as of its last commit.

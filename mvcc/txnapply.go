@@ -16,6 +16,9 @@ func (s *Store) Apply(r *TxnRequest, leases func(id int64) bool) (TxnResult, []E
 	if err := s.check(r, &p, leases); err != nil {
 		return TxnResult{Rev: s.revision}, nil, err
 	}
+	if err := s.checkMemory(r, &p); err != nil {
+		return TxnResult{Rev: s.revision}, nil, err
+	}
 	if r.ReadOnly() { // no write transaction is needed
 		a := applier{&Txn{store: s}, leases}
 		res, err := a.txn(r, &p)

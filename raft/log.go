@@ -68,12 +68,20 @@ func (l *entryLog) append(entries ...Entry) {
 	l.entries = append(l.entries, entries...)
 }
 
+// maxWastedBytes is the entry data that one compaction may leave in the backing array.
+const maxWastedBytes = 128 << 10
+
 // compact discards the entries up to index and keeps the term at index. Once most of the backing array is unused, the
-// remaining entries are copied to a smaller one, which frees memory at amortized constant cost.
+// remaining entries are copied to a smaller one, which frees memory at amortized constant cost. They are also copied if
+// the discarded entries are large, because the old array keeps their data alive.
 func (l *entryLog) compact(index Index) {
 	l.prevTerm, _ = l.term(index)
 	rest := l.entries[index-l.prevIndex:]
-	if l.waste += int(index - l.prevIndex); l.waste > cap(rest) {
+	freed := 0
+	for i := range index - l.prevIndex {
+		freed += len(l.entries[i].Data)
+	}
+	if l.waste += int(index - l.prevIndex); l.waste > cap(rest) || freed > maxWastedBytes {
 		rest, l.waste = append(make([]Entry, 0, len(rest)+len(rest)/4), rest...), 0
 	}
 	l.prevIndex, l.entries = index, rest

@@ -161,3 +161,13 @@ func (v *View) PendingChange() (Entry, bool) {
 	}
 	return Entry{}, false
 }
+
+// WithoutData returns a copy of v whose entries have no data, for observers that keep a view for long.
+func (v *View) WithoutData() View {
+	c := *v
+	c.entries = slices.Clone(v.entries)
+	for i := range c.entries {
+		c.entries[i].Data = nil
+	}
+	return c
+}

@@ -23,6 +23,7 @@ type Hub struct {
 	waiting  int // number of watchers with queued responses
 	nextSync ID  // first watcher of the next sync round, to prevent starvation
 	touched  []ID
+	copied   int // events copied for the current revision; see maxCopiedEvents
 
 	late []mvcc.Event // events delayed by Rules.NotifyLate
 

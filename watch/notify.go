@@ -52,16 +52,22 @@ func (h *Hub) notify(rev int64, events []mvcc.Event) {
 
 // notifyRevision delivers the events of one revision.
 func (h *Hub) notifyRevision(rev int64, events []mvcc.Event) {
-	h.touched = h.touched[:0]
+	h.touched, h.copied = h.touched[:0], 0
 	for i := range events {
 		h.keys.visit(events[i].KV.Key, func(id ID) { h.collect(id, rev, events[i:i+1:i+1]) })
 	}
 	slices.Sort(h.touched)
 	for _, id := range h.touched {
 		i, _ := h.find(id)
-		h.deliver(h.watchers[i], rev)
+		if w := h.watchers[i]; w.state == Synced {
+			h.deliver(w, rev)
+		}
 	}
 }
+
+// maxCopiedEvents is the number of events that one revision or one sync round copies into the batches of watchers. The
+// watchers that do not fit catch up in later rounds. Otherwise memory would grow with the product of watchers and keys.
+const maxCopiedEvents = 1 << 18
 
 // collect adds an event to the batch of a synced watcher.
 func (h *Hub) collect(id ID, rev int64, event []mvcc.Event) {
@@ -71,7 +77,10 @@ func (h *Hub) collect(id ID, rev int64, event []mvcc.Event) {
 	}
 	w := h.edit(i)
 	if len(w.batch) > 0 {
-		w.batch = append(w.batch, event...)
+		if w.batch, h.copied = append(w.batch, event...), h.copied+1; h.copied > maxCopiedEvents {
+			w.batch, w.minRev = nil, rev
+			h.setState(w, Unsynced)
+		}
 		return
 	}
 	w.batch = event

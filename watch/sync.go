@@ -64,8 +64,13 @@ func (h *Hub) syncUnsynced() (changed bool) {
 	if err != nil { // recorded in Store.Err
 		return changed
 	}
+	copied := 0
 	for _, i := range behind {
-		h.catchUp(h.edit(i), events)
+		if copied > maxCopiedEvents {
+			h.nextSync = h.watchers[i].id
+			break
+		}
+		copied += h.catchUp(h.edit(i), events)
 	}
 	return true
 }
@@ -119,8 +124,8 @@ func (h *Hub) history(behind []int, from int64) ([]mvcc.Event, error) {
 	return h.store.History(key, end, from, h.store.Revision())
 }
 
-// catchUp sends w its events from history. A batch never splits a revision.
-func (h *Hub) catchUp(w *watcher, history []mvcc.Event) {
+// catchUp sends w its events from history and returns their number. A batch never splits a revision.
+func (h *Hub) catchUp(w *watcher, history []mvcc.Event) int {
 	current := h.store.Revision()
 	events, moreRev := h.batchFor(w, history)
 	w.minRev = max(w.minRev, current+1)
@@ -130,10 +135,11 @@ func (h *Hub) catchUp(w *watcher, history []mvcc.Event) {
 	if len(events) > 0 {
 		r := Response{Watcher: w.id, Events: h.withPrev(w, events), Revision: current}
 		if !h.sendOrRetain(w, r) {
-			return
+			return len(events)
 		}
 	}
 	h.setState(w, h.groupOf(w))
+	return len(events)
 }
 
 // batchFor selects up to MaxBatchRevs revisions of w's events from history. moreRev is the first revision that did not

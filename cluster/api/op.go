@@ -54,6 +54,7 @@ type Op struct {
 	Index         raft.Index       // index of the request's log entry, once known
 	Watch         watch.ID         // watch ID, once the watch is created
 	Received      []mvcc.Event     // all watch events received so far
+	ReceivedBytes int64            // EventsBytes of Received
 	Batches       int              // number of watch responses received
 	LatestBatches []watch.Response // responses most recently delivered to an external client's watch
 	IssuedToken   string           // auth token returned by Authenticate
@@ -113,40 +114,6 @@ func (o *Op) AddsMember(id raft.ID) bool {
 		return o.State != OpFailed && slices.Contains(o.Body.traits().Members, id)
 	}
 	return false
-}
-
-// LargerThan reports whether the estimated memory use of the response exceeds bytes. A snapshot always does.
-func (o *Op) LargerThan(bytes int) bool {
-	bytes -= kvsSize(o.KVs, bytes) + kvsSize(o.Prev, bytes) + txnSize(o.Txn, bytes) + 8*len(o.Leases)
-	for i := 0; i < len(o.Received) && bytes >= 0; i++ {
-		bytes -= keyOverhead + len(o.Received[i].KV.Value)
-	}
-	return bytes < 0 || o.Backup != nil
-}
-
-// keyOverhead is the estimated size of a key-value pair without its value, in bytes.
-const keyOverhead = 100
-
-// kvsSize estimates the size of kvs in bytes. It stops adding once the sum exceeds limit.
-func kvsSize(kvs []mvcc.KeyValue, limit int) (sum int) {
-	for i := 0; i < len(kvs) && sum <= limit; i++ {
-		sum += keyOverhead + len(kvs[i].Value)
-	}
-	return sum
-}
-
-func txnSize(t *mvcc.TxnResult, limit int) (sum int) {
-	for i := 0; t != nil && i < len(t.Results); i++ {
-		switch r := &t.Results[i]; {
-		case r.Range != nil:
-			sum += kvsSize(r.Range.KVs, limit)
-		case r.Delete != nil:
-			sum += kvsSize(r.Delete.Prev, limit)
-		default:
-			sum += txnSize(r.Txn, limit)
-		}
-	}
-	return sum
 }
 
 // IsWrite reports whether o goes through the Raft log and was requested by the user, rather than being a step of a lock

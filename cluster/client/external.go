@@ -28,23 +28,10 @@ func (c *Clients) relay(op *api.Op, e *event.Event) {
 	op.Caller, op.Token = &by, by.Token
 	cl := c.Client(op.Client())
 	cl.endpoint = by.Via
-	c.evictLarge()
 	c.register(op, cl)
 	e.Op = op.ID
 	it := event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: op.ID, Cause: e.ID}, Member: op.Via}
 	c.env.After(c.Config.Timing.Client, it)
-}
-
-// largeResponse is the size in bytes above which a response is not kept for display. Without this limit, an external
-// client that lists all keys repeatedly would make every checkpoint hold dozens of large results.
-const largeResponse = 8 << 10
-
-// evictLarge evicts the finished operations of external clients that have large responses.
-func (c *Clients) evictLarge() {
-	large := func(o *api.Op) bool { return o.Caller.External() && o.Evictable() && o.LargerThan(largeResponse) }
-	if slices.ContainsFunc(c.Ops, large) {
-		c.Ops = slices.DeleteFunc(slices.Clone(c.Ops), large)
-	}
 }
 
 // recordExternalToken records the user of a token issued to an external client.

@@ -100,31 +100,9 @@ func (c *Clients) Update(i int, change func(*api.Op)) *api.Op {
 	c.opsNew = true
 	if before.State == api.OpPending && next.State != api.OpPending {
 		c.env.Forget(next.ID)
+		c.noteSize(&next)
 	}
 	return &next
-}
-
-// opsRetained is the number of finished, untagged operations that are kept for display.
-const opsRetained = 64
-
-// trimOps evicts old finished operations once Ops has grown to twice the length opsRetained.
-func (c *Clients) trimOps() {
-	if len(c.Ops) < 2*opsRetained {
-		return
-	}
-	done := 0
-	for _, o := range c.Ops {
-		if o.Evictable() {
-			done++
-		}
-	}
-	c.Ops = slices.DeleteFunc(slices.Clone(c.Ops), func(o *api.Op) bool {
-		if done > opsRetained && o.Evictable() {
-			done--
-			return true
-		}
-		return false
-	})
 }
 
 // SetEntry records the term and index of the log entry that carries an operation.

@@ -102,27 +102,44 @@ func (c *Clients) HandleWatchEvent(it *event.ScheduledEvent, e *event.Event) boo
 	if o == nil || o.State != api.OpPending {
 		return false
 	}
-	// The earlier events have already been forwarded to the external client and need not be kept.
-	if o.Caller.External() && o.LargerThan(largeResponse) {
-		c.Update(i, func(o *api.Op) { o.Received = nil })
-	}
 	var events []mvcc.Event
 	result := &event.ClientResult{}
 	for _, b := range it.Response.Batches {
-		events = append(events, b.Events...)
-		result.Rev = b.Revision
-		c.Update(i, func(o *api.Op) { c.receive(o, &b) })
-		if b.CompactRevision != 0 {
+		if events == nil {
+			events = slices.Clip(b.Events)
+		} else {
+			events = append(events, b.Events...)
+		}
+		if result.Rev = b.Revision; b.CompactRevision != 0 {
 			e.Err, result.Rev = apierr.ErrCompacted, b.CompactRevision
 		}
 	}
-	if o.Caller.External() {
-		c.Update(i, func(o *api.Op) { o.LatestBatches = it.Response.Batches })
-	}
+	c.Update(i, func(o *api.Op) {
+		c.makeRoom(o, api.EventsBytes(events))
+		for _, b := range it.Response.Batches {
+			c.receive(o, &b)
+		}
+		if o.Caller.External() {
+			o.LatestBatches = it.Response.Batches
+		}
+	})
 	result.N, result.Text = len(events), apitext.WatchEvents(events)
 	e.Payload = result
 	c.stepDone(c.Ops[i], e)
 	return true
+}
+
+// makeRoom drops the events that a watch has received so far if they are too large to keep, before it receives another
+// n bytes. Those of an external client have already been forwarded, so only a few are kept.
+func (c *Clients) makeRoom(o *api.Op, n int64) {
+	limit := int64(bytesRetained / 4)
+	if o.Caller.External() {
+		limit, c.large = largeResponse, c.large || n > largeResponse
+	}
+	if o.ReceivedBytes > limit {
+		o.Received, o.ReceivedBytes = nil, 0
+	}
+	o.ReceivedBytes += n
 }
 
 // maxReceived is the maximum number of a watch's events that are kept for display.
@@ -138,6 +155,7 @@ func (c *Clients) receive(o *api.Op, b *watch.Response) {
 	}
 	if len(o.Received) > maxReceived {
 		o.Received = o.Received[len(o.Received)-maxReceived/2:]
+		o.ReceivedBytes = api.EventsBytes(o.Received)
 	}
 	o.Batches++
 	o.Rev = b.Revision

@@ -171,6 +171,7 @@ func parseRepeat(p *lineParser) *Call {
 	for _, piece := range p.lex.SplitCommands() {
 		lex, err := shellwords.New(piece.Text)
 		inner := &lineParser{line: piece.Text, lex: lex, nodes: p.nodes, leader: max(p.leader, 1), table: p.table}
+		inner.memory = p.memory
 		inner.nested = p.nested
 		if err == nil && !lex.AtEnd() {
 			if call := p.nested(inner); call != nil && slices.Contains(unrepeatable(), call.Action) {

@@ -30,14 +30,26 @@ func FromExternal(by api.Caller, m proto.Message) (control.Command, error) {
 		return control.Command{}, err
 	}
 	c := control.Command{Kind: api.TraitsOf(body).Kind, ClientAction: &control.ClientAction{Caller: by, Body: body}}
-	c.Text = Text(&c)
-	back, parseErr := Parse(c.Text, config.MaxNodes, 0)
-	if parseErr == nil && back != nil && reflect.DeepEqual(back.Command, &c) {
-		return c, nil
+	if proto.Size(m) <= shellwords.MaxLineLen {
+		c.Text = Text(&c)
+		back, parseErr := Parse(c.Text, config.MaxNodes, 0)
+		if parseErr == nil && back != nil && reflect.DeepEqual(back.Command, &c) {
+			return c, nil
+		}
 	}
-	c.ClientAction.RawRequest, err = wire.FormatCall(m)
+	if c.ClientAction.RawRequest, err = wire.FormatCall(m); err != nil {
+		return control.Command{}, err
+	}
 	c.Text = Text(&c)
-	return c, err
+	shareRawRequest(&c)
+	return c, nil
+}
+
+// shareRawRequest makes the encoded request of a "call" command a substring of its text, to keep it in memory once.
+func shareRawRequest(c *control.Command) {
+	if a := c.ClientAction; a != nil && a.RawRequest != "" {
+		a.RawRequest = c.Text[len(callSpec.Name)+1:][:len(a.RawRequest)]
+	}
 }
 
 // externalFlags record the metadata of external clients' requests in journals. They are hidden from help and

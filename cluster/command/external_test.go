@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/budget"
 	"etcdscope/raft"
 )
 
@@ -53,7 +54,7 @@ func TestExternalRequestRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Skip("request has invalid enum values")
 		}
-		back, err := ParseRecorded(c.Text)
+		back, err := ParseRecorded(budget.NewAccount(budget.Input), c.Text)
 		if err != nil {
 			t.Fatalf("%s: %v", c.Text, err)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/control"
@@ -22,24 +23,41 @@ const maxSteps = 1_000_000
 // resolves to; if it is 0, using that word is an error. A blank line or a comment (#) yields nil, nil. A non-nil error
 // is a *errdefs.CommandError with the column set.
 func Parse(line string, nodes int, leader uint64) (*Call, error) {
+	return ParseWithin(budget.NewAccount(budget.Line), line, nodes, leader)
+}
+
+// ParseWithin is like Parse, but charges memory for the values that the line expands to. All lines of one input should
+// share an account.
+func ParseWithin(memory *budget.Account, line string, nodes int, leader uint64) (*Call, error) {
 	if strings.HasPrefix(strings.TrimLeftFunc(line, shellwords.IsSpace), "#") {
 		return nil, nil
 	}
 	if len(line) > shellwords.MaxLineLen {
 		return nil, errdefs.AtColumn(shellwords.MaxLineLen, errdefs.TooLongError(line, shellwords.MaxLineLen))
 	}
-	call, err := parse(line, nodes, leader)
+	call, err := parse(memory, line, nodes, leader)
 	if call != nil && len(call.Text) > shellwords.MaxLineLen {
 		return nil, errdefs.AtColumn(1, errdefs.TooLongError(call.Text, shellwords.MaxLineLen))
 	}
 	return call, err
 }
 
-// ParseRecorded parses a journal line. Unlike Parse it has no length limit, since the line may hold a request from an
-// external client.
-func ParseRecorded(line string) (*Call, error) { return parse(line, config.MaxNodes, 0) }
+// maxCallLen is the maximum length in bytes of a "call" command: the largest request in base64, and its flags.
+const maxCallLen = budget.Request/3*4 + 128<<10
 
-func parse(line string, nodes int, leader uint64) (*Call, error) {
+// ParseRecorded parses a journal line. It is like ParseWithin, except that a "call" command may be as long as the
+// request of an external client that it holds.
+func ParseRecorded(memory *budget.Account, line string) (*Call, error) {
+	if !strings.HasPrefix(line, callSpec.Name+" ") {
+		return ParseWithin(memory, line, config.MaxNodes, 0)
+	}
+	if len(line) > maxCallLen {
+		return nil, errdefs.AtColumn(maxCallLen, errdefs.TooLongError(line, maxCallLen))
+	}
+	return parse(memory, line, config.MaxNodes, 0)
+}
+
+func parse(memory *budget.Account, line string, nodes int, leader uint64) (*Call, error) {
 	lex, lexErr := shellwords.New(line)
 	if lexErr != nil {
 		return nil, lexErr
@@ -48,7 +66,7 @@ func parse(line string, nodes int, leader uint64) (*Call, error) {
 		return nil, nil
 	}
 	p := &lineParser{line: line, lex: lex, nodes: max(nodes, 0), leader: raft.ID(leader), table: specs}
-	p.nested = (*lineParser).call
+	p.nested, p.memory = (*lineParser).call, memory
 	call := p.call()
 	if p.err != nil {
 		return nil, p.err
@@ -69,6 +87,7 @@ type lineParser struct {
 	table  []*Spec // the registry, passed in to avoid an initialization cycle
 	spec   *Spec
 	err    *errdefs.CommandError
+	memory *budget.Account // charged before a word is expanded
 
 	raw     bool   // whether "--" has been seen, which ends flag parsing
 	program string // "etcdctl" or "etcdutl" if the line starts with it
@@ -102,6 +121,7 @@ func (p *lineParser) call() *Call {
 	c.Spec, c.Text = p.spec, format(p.spec, c)
 	if c.Command != nil {
 		c.Command.Text = c.Text
+		shareRawRequest(c.Command)
 	}
 	return c
 }
@@ -152,8 +172,20 @@ func (p *lineParser) untilFollows() bool {
 // split tokenizes the rest of the line.
 func (p *lineParser) split() {
 	for w, ok := p.read(); ok; w, ok = p.read() {
+		if len(p.words) == shellwords.MaxLineLen { // only a recorded line can be this long
+			p.fail(w, errdefs.TooLongError(p.line, shellwords.MaxLineLen))
+			return
+		}
 		p.words = append(p.words, w)
 	}
+}
+
+// charge reports whether n more bytes may be allocated for the word w, and records an error if not.
+func (p *lineParser) charge(w shellwords.Word, n int) bool {
+	if err := p.memory.Charge(int64(n)); err != nil {
+		p.fail(w, err)
+	}
+	return p.err == nil
 }
 
 func (p *lineParser) more() bool { return p.err == nil && p.pos < len(p.words) }

@@ -72,7 +72,7 @@ func (r *request) fill(o *api.Put) {
 	case r.size == 0 || n == 0:
 	case r.size <= n:
 		o.Value = o.Value[:r.size]
-	default:
+	case r.charge(r.words[1], r.size):
 		o.Value, o.PatternLen = bytes.Repeat(o.Value, r.size/n+1)[:r.size], n
 	}
 }

@@ -84,7 +84,7 @@ func (p *lineParser) validateChange(x config.Change, name, value shellwords.Word
 
 // twinCommand parses a simulation command that is issued only to the twin.
 func (p *lineParser) twinCommand(first shellwords.Word) *Call {
-	inner := &lineParser{line: p.line, lex: p.lex, nodes: p.nodes, leader: p.leader, table: p.table}
+	inner := &lineParser{line: p.line, lex: p.lex, nodes: p.nodes, leader: p.leader, table: p.table, memory: p.memory}
 	c := p.nested(inner)
 	if p.err = inner.err; p.err != nil {
 		return nil

@@ -187,7 +187,11 @@ func (t *txnParser) operation(spec *Spec) mvcc.Op {
 	if t.err = sub.err; t.err != nil {
 		return mvcc.Op{}
 	}
-	if put, ok := call.Command.ClientAction.Body.(*api.Put); ok && put.LeaseName != "" {
+	put, ok := call.Command.ClientAction.Body.(*api.Put)
+	if ok && len(put.Value) > MaxValueLen { // the text of a transaction has its values in full
+		t.fail(sub.words[0], errdefs.TooLongError(string(put.Value[:MaxValueLen+1]), MaxValueLen))
+	}
+	if ok && put.LeaseName != "" {
 		put.Lease = t.leaseID(shellwords.Word{Text: put.LeaseName, Col: 1})
 	}
 	return api.TraitsOf(call.Command.ClientAction.Body).KVOp

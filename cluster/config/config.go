@@ -80,9 +80,13 @@ func Localhost(nodes int, seed uint64) Config {
 	}, Flags: Flags{WALSegmentBytes: SmallWALSegment}}
 }
 
-// SmallWALSegment is the WAL segment size in bytes for long-running clusters. Each member keeps five segments, and
-// simulated disks are held in memory.
+// SmallWALSegment is the number of bytes after which a member cuts a WAL segment at the latest. Only whole segments can
+// be purged, and simulated disks are held in memory.
 const SmallWALSegment = 4 << 20
+
+// ServedQuota is the backend quota in bytes of a cluster that external clients use, unless --quota-backend-bytes is
+// set. etcd's default of 2 GiB would not fit in memory.
+const ServedQuota = 64 << 20
 
 // ProfileNames returns the names of the timing profiles.
 func ProfileNames() []string { return []string{profiles[0].name, profiles[1].name} }

@@ -85,6 +85,14 @@ func (d *Disk) Clone() *Disk {
 // Clone. Just before a Clone, this is the additional memory that the clone will retain.
 func (d *Disk) Bytes() int64 { return d.own }
 
+// DataBytes returns the total length of the data in all files, excluding preallocated zeros.
+func (d *Disk) DataBytes() (sum int64) {
+	for _, e := range d.names {
+		sum += d.files[e.slot].extent
+	}
+	return sum
+}
+
 // WriteAt writes p to the page cache, extending the file if necessary. If the disk is full, it writes what fits and
 // returns ENOSPC.
 func (d *Disk) WriteAt(name string, off int64, p []byte) error {

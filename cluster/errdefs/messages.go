@@ -137,6 +137,7 @@ var messages = map[Reason]string{
 	ChecksumMismatch:    "the file's checksum is {text}, but its content hashes to {hint}",
 	InconsistentFile:    "the file is inconsistent",
 	TooLongToSave:       "the session needs {n} bytes, more than the limit of {of}",
+	HistoryGivenUp:      "the commands before event {of} have been discarded to save memory",
 	TooManyCommands:     "the session has {n} commands, more than the limit of {of}",
 	TooLongToShare:      "the session does not fit in a share code of {n} characters",
 	NotAShareCode:       "a share code must begin with {text}",

@@ -168,6 +168,7 @@ const (
 	ChecksumMismatch    Reason = "checksum-mismatch"
 	InconsistentFile    Reason = "inconsistent-file"
 	TooLongToSave       Reason = "too-long-to-save"
+	HistoryGivenUp      Reason = "history-given-up"
 	TooManyCommands     Reason = "too-many-commands"
 	TooLongToShare      Reason = "too-long-to-share"
 	NotAShareCode       Reason = "not-a-share-code"

@@ -42,6 +42,8 @@ func rejectionMessage(err error) string {
 		return err.Error()
 	case r.Reason == errdefs.TooManyMembers:
 		return errTooManyMembers
+	case r.Reason == errdefs.OutOfMemory:
+		return apierr.ErrTooManyRequests.Error()
 	}
 	return "etcdscope: " + string(r.Reason)
 }

@@ -22,6 +22,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
+	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
 
@@ -142,7 +143,9 @@ type ourCluster struct {
 }
 
 func startOurs(t *testing.T, addrs []memberAddrs, size int) served {
-	s, err := session.New(config.Localhost(size, 1), session.Options{})
+	c := config.Localhost(size, 1)
+	c.Flags.QuotaBackendBytes = mvcc.DefaultQuota // as in the etcd that it is compared with
+	s, err := session.New(c, session.Options{})
 	check(t, err)
 	f, err := grpcserver.New(s, grpcserver.Options{
 		Listen: func(id raft.ID) (net.Listener, error) {

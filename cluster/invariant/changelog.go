@@ -11,13 +11,19 @@ import (
 )
 
 // changeLog records the changes of recent revisions, which members may compact. It is indexed by revision and by key.
+// It omits the values, because a key and a revision identify a change.
 type changeLog struct {
 	initial int64                // initial revision of the cluster
 	seen    int64                // latest revision
 	revs    vector[[]mvcc.Event] // changes of each revision; see changeLog.offset
 	keys    [2]*btree.BTreeG[*mvcc.Event]
-	held    int // number of changes in keys[0], which replaces keys[1] when full
+	held    int       // number of changes in keys[0], which replaces keys[1] when full
+	bytes   int       // total length of their keys
+	starts  [2]uint64 // offset of the first revision in each element of keys
 }
+
+// maxKeyBytes is the total length of the keys at which one half of the index is full.
+const maxKeyBytes = 4 << 20
 
 func byKey(a, b *mvcc.Event) bool {
 	order := bytes.Compare(a.KV.Key, b.KV.Key)
@@ -48,17 +54,24 @@ func (w *changeLog) add(all []mvcc.Event) {
 		}
 		there := w.revs.at(at)
 		*there = slices.Concat(*there, all[:n])
-		w.index((*there)[len(*there)-n:])
+		w.index((*there)[len(*there)-n:], at)
 		w.seen, all = all[n-1].KV.ModRevision, all[n:]
 	}
 }
 
-// index adds changes to the index by key.
-func (w *changeLog) index(changes []mvcc.Event) {
-	if w.keys[0] == nil || w.held >= retained/2 {
+// index adds the changes of the revision with offset at to the index by key, and drops their values. When it evicts a
+// half of the index, it also forgets the revisions in it.
+func (w *changeLog) index(changes []mvcc.Event, at uint64) {
+	if w.keys[0] == nil || w.held >= retained/2 || w.bytes >= maxKeyBytes {
+		for old := max(w.starts[1], w.revs.first()); old < w.starts[0]; old++ {
+			*w.revs.at(old) = nil
+		}
 		w.keys, w.held = [2]*btree.BTreeG[*mvcc.Event]{btree.NewG(16, byKey), w.keys[0]}, 0
+		w.starts, w.bytes = [2]uint64{at, w.starts[0]}, 0
 	}
 	for i := range changes {
+		changes[i].KV.Value = nil
+		w.bytes += len(changes[i].KV.Key)
 		w.keys[0].ReplaceOrInsert(&changes[i])
 	}
 	w.held += len(changes)

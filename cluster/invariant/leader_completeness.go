@@ -17,6 +17,7 @@ func (c *Checker) noteLog(l elected) {
 		copy(c.recentLeaders, c.recentLeaders[1:])
 		c.recentLeaders = c.recentLeaders[:keptLogs-1]
 	}
+	l.log = l.log.WithoutData()
 	c.recentLeaders = append(c.recentLeaders, l)
 }
 

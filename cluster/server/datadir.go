@@ -83,7 +83,9 @@ func (d *DataDir) metadata() wal.Metadata {
 }
 
 func (d *DataDir) walOptions() wal.Options {
-	return wal.Options{SegmentSize: d.config.Flags.WALSegmentBytes, Rules: d.config.RuleSet().Wal}
+	return wal.Options{
+		SegmentSize: d.config.Flags.WALSegmentBytes, CutSize: config.SmallWALSegment, Rules: d.config.RuleSet().Wal,
+	}
 }
 
 // fsyncTime returns how long an fsync of file takes.

@@ -58,6 +58,8 @@ var unhashed = map[string]string{
 	"defrag.run.rowsPerStep": "derived from defrag.run.total",
 	"raft.panicMsg":          "empty between events, because the process ends with the event that sets it",
 
+	"state.results": notYetHashed,
+
 	"downReason": notYetHashed, "snapshots.memoryIndex": notYetHashed,
 	"requestSeq": notYetHashed, "deferred": notYetHashed, "startedAt": notYetHashed, "dir.used": notYetHashed,
 	"raft.ready.afterSync": notYetHashed, "raft.syncPoint": notYetHashed, "raft.electedAt": notYetHashed,

@@ -121,6 +121,9 @@ func (m *maintenanceServer) leaderChanged(e *event.Event) {
 	}, e)
 }
 
+// cancel forgets a Snapshot call that has ended.
+func (m *maintenanceServer) cancel(op api.OpID) { m.backups = withoutRequest(m.backups, op) }
+
 func (m *maintenanceServer) resetConnections(cause uint64) {
 	for _, req := range m.backups {
 		m.resetConnection(req, false, cause)

@@ -179,6 +179,7 @@ func (s *Server) Cancel(op api.OpID) {
 	s.readiness.cancel(op)
 	s.leases.cancel(op)
 	s.defrag.cancel(op)
+	s.maintenance.cancel(op)
 	if s.watches.cancel(op) || s.pendingRequests() != before {
 		s.dirty = true
 	}

@@ -61,8 +61,8 @@ func (s *snapshotter) currentMeta() raft.SnapshotMeta {
 // The most recent entries are kept so that a slightly lagging follower can catch up without a snapshot. Nothing is
 // compacted while a snapshot is being sent, or the follower would need another one immediately afterwards.
 func (s *snapshotter) snapshotToMemory() {
-	applied := s.state.applied
-	if int(applied-s.memoryIndex) <= min(memorySnapshotCount, s.config.Flags.EntriesPerSnapshot()) {
+	applied, full := s.state.applied, s.storage.full()
+	if int(applied-s.memoryIndex) <= min(memorySnapshotCount, s.config.Flags.EntriesPerSnapshot()) && !full {
 		return
 	}
 	s.raft.node.OfferSnapshot(s.currentMeta())
@@ -74,14 +74,23 @@ func (s *snapshotter) snapshotToMemory() {
 	if !s.ruleOn(config.RuleSnapshotCatchUpEntries) {
 		keep = 0
 	}
-	if applied > keep && !slices.ContainsFunc(s.raft.status().Progress, sending) {
+	log, limit := s.raft.status(), maxCatchUpBytes
+	if slices.ContainsFunc(log.Progress, sending) {
+		keep, limit = applied, maxRetainedBytes
+	}
+	if full {
+		keep = min(keep, entriesWithin(&log, applied, limit))
+	}
+	if applied > keep {
 		s.raft.node.Compact(applied - keep)
 	}
 }
 
-// scheduleSave schedules a snapshot to disk if more than --snapshot-count entries were applied since the last one.
+// scheduleSave schedules a snapshot to disk if more than --snapshot-count entries were applied since the last one, or
+// if the WAL has grown too large.
 func (s *snapshotter) scheduleSave(e *event.Event) {
-	if s.saving.Index > 0 || int(s.state.applied-s.storage.snapshotIndex) <= s.config.Flags.EntriesPerSnapshot() {
+	entries := int(s.state.applied - s.storage.snapshotIndex)
+	if s.saving.Index > 0 || entries <= s.config.Flags.EntriesPerSnapshot() && (entries <= 0 || !s.storage.full()) {
 		return
 	}
 	s.saving.Index = s.state.applied

@@ -166,7 +166,7 @@ func raftConfig(id raft.ID, cfg *config.Config) raft.Config {
 			return int(clock.InRange(random, int64(t.ElectionMin), int64(t.ElectionMax)))
 		},
 		PreVote: true, CheckQuorum: true, ReadOnly: cfg.Flags.ReadOnly(), MaxSizePerMsg: maxSizePerMsg,
-		Rules: cfg.RuleSet().Raft,
+		MaxInflightBytes: maxInflightBytes, Rules: cfg.RuleSet().Raft,
 	}
 }
 

@@ -34,6 +34,7 @@ type stateMachine struct {
 
 	// lastRead describes the most recently served read, for display.
 	lastRead state.ServedRead
+	results  readMeter
 }
 
 func (sm *stateMachine) inject(v *env, dir *DataDir) { sm.env, sm.dir = v, dir }
@@ -169,13 +170,14 @@ func (sm *stateMachine) hasLease(id int64) bool { return sm.lessor.Exists(lease.
 
 // quotaAvailable reports whether the backend can grow by cost bytes. The result may differ between members.
 func (sm *stateMachine) quotaAvailable(cost int64) bool {
-	return cost == 0 || mvcc.QuotaAllows(sm.config.Flags.Quota(), sm.dir.backend.Size(), cost)
+	return cost == 0 || mvcc.QuotaAllows(sm.config.Flags.Quota(), sm.dir.backend.Size(), cost) && sm.storeFits()
 }
 
 // read serves a read-only request from the current state, after checking its permissions. readIndex is the index
 // that a linearizable read has waited for, or 0.
 func (sm *stateMachine) read(req *api.Request, readIndex raft.Index) *api.Response {
 	resp := sm.query(req)
+	sm.results.add(resp, sm.now(), sm.config.Timing.Client)
 	sm.lastRead = state.ServedRead{
 		Op: req.ID, At: sm.now(), Err: resp.Err, KVs: resp.KVs, Index: readIndex,
 		FileRevision: sm.dir.backend.Info().Revision,
@@ -186,6 +188,9 @@ func (sm *stateMachine) read(req *api.Request, readIndex raft.Index) *api.Respon
 func (sm *stateMachine) query(req *api.Request) *api.Response {
 	if _, err := sm.authorize(req); err != nil {
 		return &api.Response{Err: apierr.Message(err), Rev: sm.kv.Revision()}
+	}
+	if sm.results.exhausted(sm.now()) {
+		return &api.Response{Err: apierr.ErrTooManyRequests.Error(), Rev: sm.kv.Revision()}
 	}
 	switch body := req.Body.(type) {
 	case *api.MemberList:

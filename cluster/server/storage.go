@@ -149,8 +149,13 @@ func (s *storage) release(index raft.Index, cause uint64) error {
 	return nil
 }
 
-// schedulePurge schedules a purge if there are more files than --max-wals or --max-snapshots allow.
+// schedulePurge schedules a purge if there are more files than --max-wals or --max-snapshots allow, or if they are too
+// large.
 func (s *storage) schedulePurge(cause uint64) {
+	if s.full() {
+		s.after(0, event.Task{Kind: event.FilePurge, Cause: cause})
+		return
+	}
 	segments, snapshots := 0, len(snap.List(s.dir.disk))
 	for _, name := range s.dir.disk.Names() {
 		if strings.HasSuffix(name, ".wal") {
@@ -167,7 +172,11 @@ func (s *storage) schedulePurge(cause uint64) {
 // purge removes the oldest released WAL segments and the oldest snapshot files, and reports whether there were any.
 func (s *storage) purge(e *event.Event) (bool, error) {
 	s.purgeScheduled = false
-	segments, err := s.wal.Purge(snap.MaxFiles)
+	keep := snap.MaxFiles
+	if s.full() {
+		keep = 1
+	}
+	segments, err := s.wal.Purge(keep)
 	if err != nil {
 		return false, walError(err)
 	}

@@ -2,7 +2,9 @@ package server
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
+	"sort"
 
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/apierr"
@@ -19,9 +21,9 @@ type watchServer struct {
 	state *stateMachine
 	lock  *backendLock
 
-	streams       []watchStream
-	syncScheduled bool // whether a WatchSync task is pending
-	noLeaderTicks int  // consecutive ticks without a known leader
+	streams       []watchStream // in order of creation, and therefore sorted by watcher
+	syncScheduled bool          // whether a WatchSync task is pending
+	noLeaderTicks int           // consecutive ticks without a known leader
 }
 
 // watchStream is one watch of a client.
@@ -188,12 +190,11 @@ func (w *watchServer) indexOf(op api.OpID) int {
 }
 
 func (w *watchServer) streamOf(id watch.ID) *watchStream {
-	for i := range w.streams {
-		if w.streams[i].watcher == id {
-			return &w.streams[i]
-		}
+	i, ok := sort.Find(len(w.streams), func(i int) int { return cmp.Compare(id, w.streams[i].watcher) })
+	if !ok {
+		return nil
 	}
-	return nil
+	return &w.streams[i]
 }
 
 // cancel ends the watch op and reports whether the watch existed. It modifies a copy of the list of streams, because

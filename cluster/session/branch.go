@@ -45,6 +45,8 @@ type branch struct {
 	names     nameIndex
 
 	checkpoints []*checkpoint // ascending by position
+	// charged is the cost in bytes of all events recorded on the branch, and released that of the trimmed ones.
+	charged, released int64
 }
 
 // end returns the ID of the last recorded event.

@@ -21,9 +21,10 @@ type checkpoint struct {
 	sim     *cluster.Cluster
 	checker *invariant.Checker // invariant checker's state at pos, or nil if unknown
 	bytes   int64
+	charged int64 // branch.charged at pos, unless the checkpoint is transient
 	// transient is set if a seek created the checkpoint. Such checkpoints are evicted in LRU order.
 	transient bool
-	// pinned is set if the history window may later start at this checkpoint; see trimBySize.
+	// pinned is set if the history window may later start at this checkpoint; see trimToSize.
 	pinned bool
 	used   uint64 // checkpointCache.clock at the last use
 }

@@ -24,6 +24,7 @@ func (s *Session) Clone() (*Session, error) {
 		trimmed: slices.Clip(s.trimmed), counted: maps.Clone(s.counted), answers: maps.Clone(s.answers), latest: s.latest,
 	}
 	c.window, c.cache.budget, c.cache.step = s.window, s.cache.budget, s.cache.step
+	c.historyBytes, c.memory = s.historyBytes, s.memory
 	c.checkedState = func() invariant.State { return c.live }
 	c.cur = c.adopt(s.cur.owner(s.pos), s.pos)
 	c.cur.hash = live.EventHash()
@@ -39,14 +40,15 @@ func (s *Session) Clone() (*Session, error) {
 	return c, nil
 }
 
-// siblingBudgetDivisor reduces the checkpoint memory of a session created by NewSibling, relative to the original
-// session.
+// siblingBudgetDivisor reduces the memory for the checkpoints and history of a session created by NewSibling, relative
+// to the original session.
 const siblingBudgetDivisor = 4
 
 // NewSibling returns a new session with configuration c and the options of s, for side-by-side comparison.
 func (s *Session) NewSibling(c config.Config) (*Session, error) {
 	o := s.options
 	o.CheckpointBytes = s.cache.budget / siblingBudgetDivisor
+	o.HistoryBytes = s.historyBytes / siblingBudgetDivisor
 	return New(c, o)
 }
 

@@ -44,7 +44,39 @@ func (h *history) at(i int) *event.Event {
 func (h *history) drop(n int) {
 	h.before, h.n = h.before+n, h.n-n
 	h.blocks = slices.Clone(h.blocks[h.before/chunkEvents:])
-	h.before %= chunkEvents
+	if h.before %= chunkEvents; h.before > 0 {
+		h.releaseDropped()
+	}
+}
+
+// largeChunk is the size in bytes of the commands and entries above which trimmed events are cleared from their chunk.
+const largeChunk = 1 << 20
+
+// releaseDropped replaces the first chunk by a copy without its trimmed events, if these keep much memory alive. The
+// remaining events of the chunk then change their address, as if they had been recorded anew.
+func (h *history) releaseDropped() {
+	first, size := h.blocks[0].open(), int64(0)
+	for i := range first[:h.before] {
+		if c := first[i].Command(); c != nil {
+			size += commandBytes(c)
+		}
+		for _, m := range first[i].Sent {
+			size += m.Size
+			for k := range m.Entries {
+				size += int64(len(m.Entries[k].Data))
+			}
+		}
+	}
+	if size < largeChunk {
+		return
+	}
+	rest := new(chunk)
+	for i := range rest {
+		if rest[i].ID = first[i].ID; i >= h.before {
+			rest[i] = first[i]
+		}
+	}
+	h.blocks[0] = block{unpacked: rest, maxLevel: h.blocks[0].maxLevel}
 }
 
 // time returns the time of event i without unpacking its chunk.

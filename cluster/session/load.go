@@ -1,11 +1,13 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
 
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/errdefs"
 )
@@ -71,10 +73,16 @@ func (s *Session) play(r *recording) error {
 			return err
 		}
 	}
-	for i, p := range r.branches {
-		s.branches[i].left = p.Position
+	for _, p := range r.branches {
+		if b := s.named(p.Name); b != nil && p.Position != nil {
+			b.left = new(max(*p.Position, s.Oldest()))
+		}
 	}
-	if err := s.goTo(s.named(r.present.Branch), r.present.Event); err != nil {
+	present := s.named(r.present.Branch)
+	if present == nil || r.present.Event < s.Oldest() {
+		return r.errorAt(r.at, s.trimmedError(""))
+	}
+	if err := s.goTo(present, r.present.Event); err != nil {
 		return r.errorAt(r.at, err)
 	}
 	if s.EventHash() != uint64(r.present.Hash) {
@@ -85,6 +93,10 @@ func (s *Session) play(r *recording) error {
 
 // playBranch replays one branch. It calls progress before every event and stops if that returns an error.
 func (s *Session) playBranch(r *recording, p *plan, progress func(steps uint64) error) error {
+	if p.parent != nil && (s.named(p.From) == nil || p.After < s.Oldest()) { // trimmed while the others were played
+		s.trimmed = append(s.trimmed, p.Name)
+		return nil
+	}
 	err := progress(0)
 	if err == nil {
 		err = s.createBranch(p)
@@ -99,6 +111,10 @@ func (s *Session) playBranch(r *recording, p *plan, progress func(steps uint64) 
 		return r.errorAt(p.line, divergedAt(p.End))
 	}
 	for _, m := range p.marks {
+		if m.Event < s.Oldest() {
+			s.trimmed = append(s.trimmed, m.Name)
+			continue
+		}
 		m.At = s.timeOf(m.Event)
 		s.cur.marks = append(s.cur.marks, m)
 	}
@@ -165,7 +181,7 @@ func (s *Session) playCommand(g *journalEntry) error {
 		c = command.WithDataDir(c, &data)
 	}
 	if err == nil {
-		err = s.prepare()
+		err = cmp.Or(s.admit(&c, budget.Cluster), s.prepare())
 	}
 	if err != nil {
 		return err

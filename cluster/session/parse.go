@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
@@ -40,16 +41,20 @@ type reader struct {
 	line     int
 	limits   limits
 	commands int
+	memory   *budget.Account
 }
 
 // parseSave parses and validates text without running anything.
 func parseSave(name, text string, l limits) (*recording, error) {
-	r := &reader{recording: &recording{name: name}, limits: l, line: 1}
+	r := &reader{recording: &recording{name: name}, limits: l, line: 1, memory: budget.NewAccount(budget.Input)}
 	if len(text) > maxText {
 		return nil, r.reject(&errdefs.CommandError{Reason: errdefs.FileTooLong, Text: name, N: maxText})
 	}
 	text = strings.ReplaceAll(strings.TrimPrefix(text, byteOrderMark), "\r\n", "\n")
 	first, rest, _ := strings.Cut(text, "\n")
+	if err := r.checkShape(text); err != nil {
+		return nil, err
+	}
 	if err := r.readHeader(first); err != nil {
 		return nil, err
 	}
@@ -66,6 +71,28 @@ func parseSave(name, text string, l limits) (*recording, error) {
 		return nil, r.reject(errors.New("want a line with the current position"))
 	}
 	return r.recording, nil
+}
+
+// maxCommas is the maximum number of commas in a line. It limits the length of JSON arrays, whose elements take far
+// more memory than text.
+const maxCommas = 16 << 10
+
+// lineBytes is the estimated memory of the record in one line, in addition to its text.
+const lineBytes = 256
+
+// checkShape charges memory for the lines of text before any of them is decoded.
+func (r *reader) checkShape(text string) error {
+	n := 0
+	for line := range strings.Lines(text) {
+		n++
+		if err := r.memory.Charge(lineBytes); err != nil {
+			return r.errorAt(n, err)
+		}
+		if strings.Count(line, ",") > maxCommas {
+			return r.errorAt(n, inconsistent(fmt.Errorf("want at most %d values in a line", maxCommas)))
+		}
+	}
+	return nil
 }
 
 func (r *recording) errorAt(line int, err error) error {
@@ -246,7 +273,7 @@ func (r *reader) readCommand(b *plan, c *savedCommand) error {
 	}
 	g := journalEntry{event: c.Event, at: c.TimeUs, packed: cmp.Or(c.Snapshot, c.DataDir)}
 	var err error
-	g.command, err = c.command(r.config)
+	g.command, err = c.command(r.config, r.memory)
 	b.commands, b.lines = append(b.commands, g), append(b.lines, r.line)
 	return err
 }

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -23,7 +24,7 @@ func (s *Session) record(until clock.Time) (*event.Event, error) {
 	if s.cur.broken != nil || s.cur.next > until || s.cur.next == never {
 		return nil, s.cur.broken
 	}
-	if err := s.prepare(); err != nil {
+	if err := cmp.Or(s.prepare(), s.checkFootprint()); err != nil {
 		return nil, err
 	}
 	e := s.cur.events.next()
@@ -93,12 +94,21 @@ func (s *Session) commitEvent(e *event.Event) error {
 	}
 	b.noteMarks(e)
 	s.notifyExternal(e)
-	err := errors.Join(over, s.checkEvent(e), s.finishBackup(e))
-	if s.pos%checkpointEvery == 0 || s.cache.isWindowStart(s.pos) {
+	err := errors.Join(over, s.checkEvent(e), s.finishBackup(e), s.charge(e))
+	if s.checkpointDue() || s.cache.isWindowStart(s.pos) {
 		err = errors.Join(err, s.checkpoint(false))
 	}
 	s.trimByCount()
-	return errors.Join(err, s.trimBySize(e))
+	return err
+}
+
+// bytesPerEvent is the part of the cluster's footprint that a checkpoint can compare in the time of one event.
+const bytesPerEvent = 16 << 10
+
+// checkpointDue reports whether to take a checkpoint of the new position. A checkpoint reads all bbolt files, so a
+// large cluster takes fewer.
+func (s *Session) checkpointDue() bool {
+	return s.pos%checkpointEvery == 0 && s.pos/checkpointEvery%uint64(1+s.footprint()/bytesPerEvent/checkpointEvery) == 0
 }
 
 // checkEvent checks the invariants after a new event.
@@ -160,7 +170,7 @@ func (s *Session) checkpoint(transient bool) error {
 	if err != nil {
 		return fmt.Errorf("checkpoint at event %d: %w", s.pos, err)
 	}
-	c := &checkpoint{pos: s.pos, sim: sim, transient: transient}
+	c := &checkpoint{pos: s.pos, sim: sim, transient: transient, charged: s.cur.charged}
 	if b := s.cur; b.checker != nil && s.pos == b.end() {
 		c.checker = b.checker.Clone()
 	}

@@ -35,7 +35,7 @@ type workBudget struct {
 func (s *Session) spend(sim *cluster.Cluster) error {
 	if s.options.CheckCancel != nil {
 		if err := s.options.CheckCancel(); err != nil {
-			return err
+			return s.relieve(err)
 		}
 	}
 	f, skipped := &s.effort, sim.SkippedEvents()

@@ -8,7 +8,9 @@ import (
 	"reflect"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/attachment"
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
@@ -48,7 +50,10 @@ func (s *Session) savable() error {
 		commands += b.past.n + len(b.commands)
 		events += uint64(b.events.len())
 	}
-	if commands > allowed.commands || !s.cur.root().past.complete() || events+s.Oldest() > allowed.events {
+	if commands <= allowed.commands && !s.cur.root().past.complete() {
+		return &errdefs.CommandError{Reason: errdefs.HistoryGivenUp, Limit: int64(s.Oldest())}
+	}
+	if commands > allowed.commands || events+s.Oldest() > allowed.events {
 		return &errdefs.CommandError{Reason: errdefs.TooManyCommands, N: int64(commands), Limit: int64(allowed.commands)}
 	}
 	return nil
@@ -139,7 +144,7 @@ func (w *writer) journal(commands []journalEntry) {
 		if data != nil {
 			c.DataDir = data.Archive.Encode()
 		}
-		back, err := c.command(w.config)
+		back, err := c.command(w.config, budget.NewAccount(budget.Input))
 		if how := command.RestoreOf(&back); err == nil && how != nil && command.RestoreOf(&g.command) != nil {
 			how.Snapshot = command.RestoreOf(&g.command).Snapshot
 		}
@@ -186,12 +191,12 @@ func withoutDefaults(c config.Config) config.Config {
 	return c
 }
 
-// command parses c.Text. It does not decode attachments.
-func (c *savedCommand) command(cfg config.Config) (control.Command, error) {
+// command parses c.Text. It does not decode attachments. It charges memory for the result.
+func (c *savedCommand) command(cfg config.Config, memory *budget.Account) (control.Command, error) {
 	if strings.TrimSpace(c.Text) != c.Text || strings.ContainsAny(c.Text, "\r\n") {
 		return control.Command{}, fmt.Errorf("want one line without surrounding spaces")
 	}
-	call, err := command.ParseRecorded(c.Text)
+	call, err := command.ParseRecorded(memory, c.Text)
 	if err != nil {
 		return control.Command{}, err
 	}
@@ -209,5 +214,19 @@ func (c *savedCommand) command(cfg config.Config) (control.Command, error) {
 			how.PerMember[i].Size = c.Sizes[i]
 		}
 	}
+	if err := memory.Charge(parsedBytes(&given)); err != nil {
+		return control.Command{}, err
+	}
 	return given, nil
+}
+
+// parsedBytes estimates the memory of a parsed command, besides its text and a value that the parser has charged.
+func parsedBytes(c *control.Command) int64 {
+	if c.ClientAction == nil || c.ClientAction.Body == nil {
+		return 8 * int64(len(c.Text)) // a log of "scene logs" needs most: a term for every two characters
+	}
+	if put, ok := c.ClientAction.Body.(*api.Put); ok && put.PatternLen != 0 {
+		return 0
+	}
+	return api.BodyBytes(c.ClientAction.Body)
 }

@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster"
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -15,7 +16,8 @@ import (
 // Options configures a session. The zero value is valid.
 type Options struct {
 	Dir             string // parent of the temporary directory; defaults to the system's, in memory if possible
-	CheckpointBytes int64  // memory for checkpoints in bytes; 0 means 64 MiB
+	CheckpointBytes int64  // memory for checkpoints in bytes; 0 means budget.Checkpoints
+	HistoryBytes    int64  // memory for what the retained events keep alive; 0 means budget.History
 	NoCheck         bool   // disables invariant checking, for speed
 	Window          int    // minimum number of events retained; 0 means 250,000; negative means all, up to 5 million
 
@@ -32,8 +34,6 @@ type Options struct {
 	// it returns an error, the operation is canceled.
 	Progress func(done, of uint64) error
 }
-
-const defaultBudget = 64 << 20
 
 // maxEvents is the maximum length of a branch when Options.Window is negative.
 const maxEvents = 5_000_000
@@ -52,8 +52,9 @@ type Session struct {
 	cur          *branch
 	branches     []*branch // in order of creation
 	window       uint64    // minimum number of events retained
-	weight       int       // bytes of command text since the last pinned checkpoint
-	trimmed      []string  // names of trimmed marks and branches
+	historyBytes int64     // see Options.HistoryBytes
+	memory       memory
+	trimmed      []string // names of trimmed marks and branches
 	cache        checkpointCache
 	detail       event.Level
 	unsaved      bool
@@ -91,7 +92,7 @@ func New(c config.Config, o Options) (*Session, error) {
 	s := &Session{config: c, options: o, dir: h, detail: event.LevelProtocol}
 	s.cache.budget = o.CheckpointBytes
 	if o.CheckpointBytes <= 0 {
-		s.cache.budget = defaultBudget
+		s.cache.budget = budget.Checkpoints
 	}
 	s.setWindow()
 	s.cur = &branch{name: "A"}

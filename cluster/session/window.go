@@ -5,13 +5,13 @@ import (
 	"math"
 	"slices"
 
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 )
 
 // A session retains only a window of recent events, so that a run can last indefinitely. Older events can no longer be
-// shown or reached by seeking, and branches that fork from them are deleted. The old commands are kept, so a saved
-// session still starts at event 0.
+// shown or reached by seeking, and branches that fork from them are deleted. The window is limited both in events and
+// in bytes. The old commands are kept as long as they fit in a file, so that a saved session still starts at event 0.
 
 const (
 	// defaultWindow is the default minimum number of events retained.
@@ -19,15 +19,16 @@ const (
 	// windowSteps sets how far the history window advances at a time: its length divided by windowSteps. Each possible
 	// start of the window has a checkpoint, from which later events can be replayed.
 	windowSteps = 5
-	// windowBytes is the minimum amount of command text retained. A request of an external client can be megabytes long.
-	windowBytes = 24 << 20
+	// historySteps is like windowSteps for the size of the window in bytes.
+	historySteps = 4
 )
 
-// setWindow applies Options.Window.
+// setWindow applies Options.Window and Options.HistoryBytes.
 func (s *Session) setWindow() {
 	s.window = uint64(cmp.Or(s.options.Window, defaultWindow))
+	s.historyBytes = cmp.Or(s.options.HistoryBytes, budget.History)
 	if s.options.Window < 0 {
-		s.window = math.MaxInt64
+		s.window, s.historyBytes = math.MaxInt64, math.MaxInt64
 	}
 	s.cache.step = max(1, s.window/windowSteps)
 }
@@ -68,36 +69,52 @@ func (s *Session) trimByCount() {
 	}
 }
 
-// trimBySize discards the oldest events early if the commands in the history window take up too much memory.
-func (s *Session) trimBySize(e *event.Event) error {
-	if e.Kind != event.UserCommand || s.options.Window < 0 {
-		return nil
-	}
-	if s.weight += len(e.Command().Text); s.weight < windowBytes {
-		return nil
-	}
-	s.weight = 0
-	before := s.cur.nearest(s.pos-1, false)
-	for before != nil && !before.pinned && before.pos > s.Oldest() {
-		before = s.cur.nearest(before.pos-1, false)
-	}
+// trimToSize lets the history window start at the current position in the future, and discards the oldest events until
+// all branches together cost at most limit bytes. The position must be the end of the branch.
+func (s *Session) trimToSize(limit int64) error {
+	s.memory.unpinned = 0
 	if err := s.checkpoint(false); err != nil {
 		return err
 	}
-	s.cur.nearest(s.pos, false).pinned = true
-	if before != nil && before.pos > s.Oldest() {
-		s.trim(before.pos)
+	here := s.cur.nearest(s.pos, false)
+	if here.transient {
+		here.transient, s.cache.transient = false, s.cache.transient-1
+	}
+	here.pinned, here.charged = true, s.cur.owner(s.pos).charged
+	for s.retainedBytes() > limit && s.Oldest() < s.pos {
+		s.trim(s.firstPinned())
 	}
 	return nil
+}
+
+// retainedBytes returns the cost of the retained events of all branches.
+func (s *Session) retainedBytes() (sum int64) {
+	for _, b := range s.branches {
+		sum += b.charged - b.released
+	}
+	return sum
+}
+
+// firstPinned returns the position of the earliest pinned checkpoint after the oldest position.
+func (s *Session) firstPinned() uint64 {
+	first := s.pos
+	for c := s.cur.nearest(s.pos, false); c != nil && c.pos > s.Oldest(); c = s.cur.nearest(c.pos-1, false) {
+		if c.pinned {
+			first = c.pos
+		}
+	}
+	return first
 }
 
 // trim discards the history up to and including the event with ID edge. It does so only if there is a checkpoint at
 // that event.
 func (s *Session) trim(edge uint64) {
 	root := s.cur.owner(edge)
-	if _, replays := root.find(edge); !replays { // a clone lacks the older checkpoints
+	i, replays := root.find(edge)
+	if !replays { // a clone lacks the older checkpoints
 		return
 	}
+	root.released = max(root.released, root.checkpoints[i].charged)
 	if o := &s.external; o.on != nil && o.last <= edge && o.partOf(s.cur) { // trimming is not a rewrite
 		o.on, o.last = root, edge
 	}
@@ -113,6 +130,9 @@ func (s *Session) trim(edge uint64) {
 	s.trimmed = append(s.trimmed, root.makeRoot(edge)...)
 	for _, b := range s.branches {
 		b.names = nameIndex{}
+		if b.left != nil && *b.left < edge {
+			b.left = &edge
+		}
 	}
 }
 
@@ -152,14 +172,14 @@ func (b *branch) makeRoot(edge uint64) (lost []string) {
 type journal struct {
 	commands []journalEntry
 	n        int // total count, including discarded commands
-	bytes    int
+	bytes    int64
 }
 
 // add appends commands to the journal. Once there are more than a saved session may contain, the journal keeps only
 // their count.
 func (j *journal) add(commands []journalEntry) {
 	for i := range commands {
-		j.bytes += len(commands[i].command.Text)
+		j.bytes += commandBytes(&commands[i].command)
 	}
 	j.n += len(commands)
 	j.commands = append(j.commands, commands...)

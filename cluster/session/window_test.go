@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
@@ -127,7 +128,7 @@ func TestWindowOfLargeCommands(t *testing.T) {
 		}
 		give(t, s, "run 1ms")
 	}
-	if kept := len(s.CommandEvents()) * len(large.Text); kept < windowBytes || kept > 2*windowBytes {
+	if kept := int64(len(s.CommandEvents())) * s.commandCost(&large); kept < budget.History/3 || kept > budget.History {
 		t.Errorf("%d bytes of commands are retained", kept)
 	}
 	end := now(s)

@@ -90,10 +90,6 @@ func (a *app) serve(w *setup, l *listenFlags, fast bool, args []string) error {
 	return a.show(s, o, "serve")
 }
 
-// servedQuota is the backend quota. It is small enough that a client that never compacts triggers the NOSPACE alarm
-// before memoryLimit is reached.
-const servedQuota = 64 << 20
-
 // serveSession opens the file in args, if any, or else creates a session from the flags.
 func (w *setup) serveSession(args []string) (*session.Session, error) {
 	if len(args) > 0 {
@@ -110,7 +106,7 @@ func (w *setup) serveSession(args []string) (*session.Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.Flags.WALSegmentBytes, c.Flags.QuotaBackendBytes = config.SmallWALSegment, servedQuota
+	c.Flags.WALSegmentBytes, c.Flags.QuotaBackendBytes = config.SmallWALSegment, config.ServedQuota
 	o, err := w.sessions()
 	if err != nil {
 		return nil, err

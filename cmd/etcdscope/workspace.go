@@ -3,12 +3,14 @@ package main
 import (
 	"cmp"
 	"os"
+	"runtime"
+	"runtime/debug"
 	"runtime/metrics"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/session"
 	"etcdscope/cluster/tempdir"
 	"etcdscope/tui"
@@ -50,28 +52,41 @@ func (w *workspace) files(suffix string) (*session.Files, error) {
 	return session.NewFiles(own, suffix), err
 }
 
-// memoryLimit is the maximum in bytes of the live heap plus the workspace files, which may also be in memory. It keeps
-// an untrusted file from exhausting the machine.
-const memoryLimit = 1 << 30
-
-var errMemory = &errdefs.CommandError{Reason: errdefs.OutOfMemory, N: memoryLimit >> 20}
-
 // beforeEvent is called before every simulated event.
 func (w *workspace) beforeEvent() error { return cmp.Or(w.checkMemory(), w.loop.Yield()) }
 
-// checkMemory returns errMemory if memoryLimit is exceeded. It is called before every event and scenario line, but
-// measures at most once per memoryCheckInterval.
+// unmanagedMemory is the part of budget.Total that is set aside for the executable, and for the Go runtime's exceeding
+// its soft limit.
+const unmanagedMemory = 128 << 20
+
+// checkMemory makes the garbage collector keep the process and its files within budget.Total, and returns an error if
+// what is alive does not fit. Sessions charge their budgets before they allocate, so this is a second line of defense,
+// against wrong estimates and against several large sessions at once. It is called before every event and scenario
+// line, but measures at most once per memoryCheckInterval.
 func (w *workspace) checkMemory() error {
 	now := time.Now().UnixNano()
 	if now-w.lastCheck.Load() < int64(memoryCheckInterval) {
 		return nil
 	}
 	w.lastCheck.Store(now)
-	held := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	if metrics.Read(held); int64(held[0].Value.Uint64())+w.dir.DiskUsage() > memoryLimit {
-		return errMemory
+	room := budget.Total - unmanagedMemory - w.dir.DiskUsage()
+	if os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(max(room, unmanagedMemory))
 	}
-	return nil
+	if liveHeap() <= room {
+		return nil
+	}
+	if runtime.GC(); liveHeap() <= room { // the first figure was that of the previous collection
+		return nil
+	}
+	return budget.Exceeded(budget.Total)
+}
+
+// liveHeap returns the bytes that the latest garbage collection found alive.
+func liveHeap() int64 {
+	held := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(held)
+	return int64(held[0].Value.Uint64())
 }
 
 // close removes the directory.

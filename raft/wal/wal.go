@@ -34,6 +34,7 @@ type Metadata struct{ NodeID, ClusterID uint64 }
 // Options configures a WAL. The zero value selects etcd's defaults.
 type Options struct {
 	SegmentSize int64 // bytes; 0 means SegmentSizeBytes
+	CutSize     int64 // if not 0, a segment is cut after this many bytes even if SegmentSize is larger
 	Rules       Rules // rules to disable for teaching
 }
 
@@ -114,7 +115,7 @@ func (w *WAL) Save(st *raft.HardState, entries []raft.Entry) (mustSync bool, err
 		w.state = *st
 		w.appendState(*st)
 	}
-	full := w.pages.written >= w.segmentBytes()
+	full := w.pages.written >= w.segmentBytes() || w.o.CutSize > 0 && w.pages.written >= w.o.CutSize
 	if err := w.flush(); err != nil {
 		return mustSync, err
 	}
@@ -221,8 +222,14 @@ func (w *WAL) flush() error {
 		return err
 	}
 	w.size += int64(len(w.buf))
+	if cap(w.buf) > maxBuffer {
+		w.buf = nil
+	}
 	return nil
 }
+
+// maxBuffer is the size in bytes up to which the buffer of one Save is reused for the next.
+const maxBuffer = 2 << 20
 
 // RecordInfo summarizes a record and its location, for display.
 type RecordInfo struct {

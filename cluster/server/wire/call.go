@@ -13,10 +13,14 @@ import (
 )
 
 // FormatCall encodes a request of etcd's API as one line of text: the method name, followed by the message in base64.
+// It fails if ParseCall would reject the result for its size.
 func FormatCall(m proto.Message) (string, error) {
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(m)
+	if err = cmp.Or(err, checkEncoded(data, m)); err != nil {
+		return "", err
+	}
 	method := strings.TrimSuffix(string(m.ProtoReflect().Descriptor().Name()), "Request")
-	return strings.TrimSpace(method + " " + base64.StdEncoding.EncodeToString(data)), err
+	return strings.TrimSpace(method + " " + base64.StdEncoding.EncodeToString(data)), nil
 }
 
 // ParseCall decodes the output of FormatCall.
@@ -28,7 +32,7 @@ func ParseCall(call string) (api.Body, error) {
 	}
 	m := kind.New().Interface()
 	data, err := base64.StdEncoding.DecodeString(text)
-	if err = cmp.Or(err, proto.Unmarshal(data, m)); err != nil {
+	if err = cmp.Or(err, Unmarshal(data, m)); err != nil {
 		return nil, err
 	}
 	return ParseRequest(m)
