@@ -16,7 +16,7 @@ func TestKeyBarKeepsTheEssentials(t *testing.T) {
 			s.write("show "+name).size(width, 24)
 			bar := splitLines(s.text())[23]
 			want := []string{"> tick", ": command", "? help"}
-			if hints := s.m.keyBar.hints(); width >= 80 && (name != cue.Cluster || width >= 120) {
+			if hints := s.m.keyBar.hints(); len(hints) > 0 && width >= 80 && (name != cue.Cluster || width >= 120) {
 				want = append(want, hints[0].Label+" "+hints[0].Text)
 			}
 			for _, offer := range want {
@@ -42,7 +42,7 @@ func TestViewsAreReachable(t *testing.T) {
 		s.press("tab")
 	}
 	s.press("shift+tab")
-	shows(cue.Clients)
+	shows(cue.Views()[len(cue.Views())-1])
 	s.press("v", "v")
 	shows(cue.Member)
 	s.press("V", "4")

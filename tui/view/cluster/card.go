@@ -199,7 +199,7 @@ func (p *painter) drawBar(r frame.Rect, left, total int, hue theme.Hue) {
 // drawSolidCard draws a borderless card, used in projector mode and when few rows are available.
 func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 	style := c.hue.Soft
-	if c.fill == c.hue.Solid || p.in.Projector && m.Up && !m.IsLeader() && !m.Paused && !p.in.Beginner {
+	if c.fill == c.hue.Solid {
 		style = c.hue.Solid
 	}
 	p.f.Clear(r, style)

@@ -107,7 +107,9 @@ func (p *painter) voteChip(m *transport.Message) chip {
 	case m.Reject:
 		c.long, c.short, hue = p.in.T("view.cluster.msg.rejected", "vote", vote), "✗", p.c.Fault
 	}
-	if p.in.Projector { // use the same label on all links, regardless of their length
+	if p.in.Projector && !view.IsResponse(m.Type) {
+		c.long = view.MessageName(m.Type)
+	} else if p.in.Projector {
 		c.long = c.short
 	}
 	c.style = hue.Solid

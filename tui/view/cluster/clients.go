@@ -107,7 +107,7 @@ func (w *network) drawClients(ops []*api.Op) {
 	for i, o := range ops {
 		via := w.endpoint(o)
 		if via == raft.None || i >= maxChips || !w.drawClient(o, w.cards[via-1]) {
-			w.omitted++
+			w.omitted, w.omittedClients = w.omitted+1, w.omittedClients+1
 		}
 	}
 }

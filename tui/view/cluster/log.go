@@ -135,10 +135,14 @@ func (t *table) drawIndex(r frame.Rect, m *state.MemberView, c *logColumn) (used
 		if n == 1 && (c.label > 0 || t.in.Projector) {
 			at.H = min(t.tileHeight(), r.H)
 		}
-		if at.Empty() {
+		switch {
+		case at.Empty():
 			continue
+		case t.blocks:
+			t.drawBlock(r, &tiles[k])
+		default:
+			t.drawTile(at, &tiles[k], c.label)
 		}
-		t.drawTile(at, &tiles[k], c.label)
 		if used |= 1 << tiles[k].state; tiles[k].state != truncated {
 			t.selectable(at, view.Selection{Kind: view.Entry, Member: m.ID, Index: c.index})
 		}

@@ -87,21 +87,33 @@ func (w *network) drawMessages() {
 	for i := range list {
 		b := &list[i]
 		var labels []string
-		switch spelled := slices.ContainsFunc(list[:i], func(o bundle) bool { return o.long == b.long }); {
+		switch spelled := slices.ContainsFunc(list[:i], w.explains(b)); {
 		case b.rank > list[0].rank:
 		case b.rank == idle:
 			if roomy && b.Type == raft.MsgHeartbeat && int(b.To-1) == (int(b.From-1)+w.n/2)%w.n {
 				labels = []string{b.short + " " + b.long} // label one heartbeat to explain the symbol
 			}
 		case spelled && b.rank == minor:
+		case spelled && w.in.Projector: // one label explains all messages of a kind
 		case spelled && !roomy:
 			labels = []string{b.short}
 		default:
 			labels = []string{b.long, b.short}
 		}
+		if w.in.Projector && b.rank == minor && list[0].rank == major {
+			continue // repeated acknowledgments and late votes decide nothing
+		}
 		if !w.avoidingWalls(func() bool { return w.drawMessage(b, labels) }) {
 			w.omitted += 1 + b.more
 		}
+	}
+}
+
+// explains returns a function that reports whether the label of another message also explains b. On a projector, a
+// message that will be lost does not explain those that arrive.
+func (w *network) explains(b *bundle) func(bundle) bool {
+	return func(o bundle) bool {
+		return o.long == b.long && (!w.in.Projector || w.isDoomed(o.InFlight) == w.isDoomed(b.InFlight))
 	}
 }
 
@@ -127,6 +139,8 @@ func (w *network) drawMessage(b *bundle, labels []string) bool {
 		dot = span{b.short, w.c.Leader.Text}
 	case b.rank != major:
 		dot = span{"•", w.c.Follower.Text}
+	case w.in.Projector:
+		dot = span{" " + mark + " ", style}
 	}
 	looks := make([]span, 0, 3)
 	for _, label := range labels {

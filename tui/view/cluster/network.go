@@ -12,6 +12,8 @@ type network struct {
 	walls   []segment
 	losing  bool // whether any message is drawn as lost
 	omitted int  // number of messages and clients that did not fit
+
+	omittedClients int // how many of those are clients
 }
 
 func (p *painter) drawNetwork(l *layout, c *canvas) {
@@ -21,6 +23,8 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 	if boxed {
 		area = p.in.DrawBox(p.f, r, p.in.T("view.cluster.title"), p.c.Neutral)
 		footer = r.Row(r.H-1).Inset(2, 0)
+	} else if l.networkHasFooter() && p.in.Projector { // at the bottom, it would read as a part of the key bar
+		footer, area = r.SplitTop(1)
 	} else if l.networkHasFooter() {
 		area, footer = r.SplitBottom(1)
 	}
@@ -79,13 +83,24 @@ func (w *network) omitAll() {
 			w.omitted += 1 + b.more
 		}
 	}
-	w.omitted += len(w.shownRequests()) + len(w.ringWatches())
+	w.omittedClients = len(w.shownRequests()) + len(w.ringWatches())
+	w.omitted += w.omittedClients
+}
+
+func (w *network) omittedText() string {
+	switch n := number(w.omitted); w.omittedClients {
+	case 0:
+		return w.in.T("view.cluster.omitted-messages", "n", n)
+	case w.omitted:
+		return w.in.T("view.cluster.omitted-clients", "n", n)
+	default:
+		return w.in.T("view.cluster.omitted", "n", n)
+	}
 }
 
 // drawOmitted draws the number of omitted items at the edge of a borderless network.
 func (w *network) drawOmitted() {
-	n := number(w.omitted)
-	for _, text := range [...]string{w.in.T("view.cluster.omitted", "n", n), "+" + n} {
+	for _, text := range [...]string{w.omittedText(), "+" + number(w.omitted)} {
 		width := frame.Width(text)
 		for y := w.area.Y; y < w.area.Bottom(); y++ {
 			for _, x := range [...]int{w.area.Right() - width, w.area.X} {
@@ -108,7 +123,7 @@ func (w *network) drawLegend(r frame.Rect) {
 		text = fitting(r.W-2, doomed+"  "+text, doomed)
 	}
 	if w.omitted > 0 {
-		text = w.in.T("view.cluster.omitted", "n", number(w.omitted))
+		text = w.omittedText()
 	}
 	if frame.Width(text)+2 <= r.W {
 		w.f.TextIn(r, frame.Right, w.c.Dim, " "+text+" ")

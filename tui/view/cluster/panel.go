@@ -23,7 +23,7 @@ func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 	case p.in.Projector:
 		r = r.Inset(1, 0)
 		p.pill(r.Row(0), bold(hue.Soft), title)
-		r = below(r, min(2, r.H/4+1))
+		r = below(r, min(2, r.H/20+1))
 	default:
 		p.f.HLine(r.X, r.Y, r.W, p.c.Line, '─')
 		p.line(indent(r.Row(0), 1), span{" " + title + " ", bold(hue.Text)})

@@ -86,7 +86,9 @@ func (w *network) drawWalls() {
 			dx, dy = 0, 0.25
 		}
 		w.stroke(s, w.c.Fault.Text, 1)
-		w.stroke(segment{point{s.from.x + dx, s.from.y + dy}, point{s.to.x + dx, s.to.y + dy}}, w.c.Fault.Text, 1)
+		if !w.in.Projector { // half blocks are thick enough
+			w.stroke(segment{point{s.from.x + dx, s.from.y + dy}, point{s.to.x + dx, s.to.y + dy}}, w.c.Fault.Text, 1)
+		}
 	}
 	glyph := braille
 	if w.in.Theme.Glyph.ASCII || w.in.Projector { // dots would look like a link

@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"strings"
+
 	"etcdscope/cluster/state"
 	"etcdscope/tui/bigtext"
 	"etcdscope/tui/frame"
@@ -11,9 +13,9 @@ import (
 // the members' logs or, if the logs are hidden, above the members' election timers.
 func (p *painter) drawProjectorPanel(r frame.Rect) {
 	n := len(p.in.View.Members)
-	const countRows = bigRows + 2
+	const countRows = bigRows + 1
 	if p.in.Shows(view.Log) && r.H >= countRows+n+2 {
-		pitch := max(1, min(3, (r.H-countRows-4)/n))
+		pitch := max(1, min(2, (r.H-countRows-2)/n))
 		var logs frame.Rect
 		r, logs = r.SplitBottom(n*pitch + 2)
 		p.drawPanelLogs(below(logs, 1), pitch)
@@ -25,14 +27,18 @@ func (p *painter) drawProjectorPanel(r frame.Rect) {
 	}
 }
 
-// drawPanelLogs draws the tails of the logs, aligned by index. Only the latest entry has a label.
+// drawPanelLogs draws the tails of the logs, aligned by index. As in the Raft paper's figures, an entry shows only its
+// term.
 func (p *painter) drawPanelLogs(r frame.Rect, pitch int) {
-	const labelWidth = 9
-	t := &table{painter: p, pitch: pitch, enlarged: pitch > 2}
+	const padding = 2
+	t := &table{painter: p, pitch: pitch, blocks: pitch > 1}
 	t.names, t.log = r.SplitLeft(len("n1* "))
-	var columns []logColumn
-	if last := p.logs.last; last > 0 {
-		columns = t.extend([]logColumn{t.measure(last, labelWidth)}, last, termOnly, t.log.W)
+	columns := t.extend(nil, p.logs.last, termOnly, t.log.W)
+	for len(columns) > 1 && len(columns)*(columns[len(columns)-1].width+padding+1)-1 > t.log.W {
+		columns = columns[1:]
+	}
+	for i := range columns {
+		columns[i].width += padding
 	}
 	p.f.PushClip(r)
 	defer p.f.PopClip()
@@ -45,16 +51,28 @@ func (p *painter) drawPanelLogs(r frame.Rect, pitch int) {
 	}
 }
 
+// drawBlock draws a log entry as a block that leaves half a row free below it. A check mark shows without color that
+// the member knows the entry to be committed.
+func (t *table) drawBlock(r frame.Rect, e *tile) {
+	style, left, right := t.tileStyle(e.state, e.Term)
+	text := string(left) + shortTerm(e.Term) + string(right)
+	if e.state == committed {
+		text = shortTerm(e.Term) + " " + string(t.in.Theme.Glyph.Yes)
+	}
+	body, gap := r.SplitBottom(1)
+	t.pill(body, bold(style), text)
+	if style.BG != 0 && usesBig(t.in) {
+		t.f.Fill(gap, frame.Style{FG: style.BG}, '▀')
+	}
+}
+
 // drawSideStatuses draws which sides of a partition have a quorum. It returns false, drawing nothing, if there is no
 // partition or the text does not fit in r.
 func (p *painter) drawSideStatuses(r frame.Rect) bool {
 	var spans []span
 	for side := range p.partition.sides {
-		verdict, style := p.sideStatus(side), p.c.Fault.Solid
-		if p.sideHasQuorum(side) {
-			style = p.c.Committed.Solid
-		}
-		spans = append(spans, span{" ", p.c.Dim}, span{" " + verdict.text + " ", style})
+		verdict := p.sideStatus(side)
+		spans = append(spans, span{"  " + verdict.text + " ", bold(verdict.style)})
 	}
 	if len(p.partition.sides) < 2 || spansWidth(spans) > r.W {
 		return false
@@ -79,7 +97,9 @@ func (p *painter) drawLargeCard(r frame.Rect, m *state.MemberView, c *card, styl
 	}
 	side := indent(r, bigtext.Large.Draw(p.f, r.X+1, r.Y, plain, name(m.ID))-r.X)
 	if !p.in.Beginner {
-		p.pill(side.Row(1), bold(style), shortTerm(m.Raft.Term))
+		word := strings.TrimSpace(p.in.T("view.cluster.term", "term", ""))
+		p.pill(side.Row(0), style, word)
+		p.pill(side.Row(1), bold(style), number(m.Raft.Term))
 	}
 	switch last := r.Row(bigRows); {
 	case c.badge.text != "":
@@ -89,6 +109,8 @@ func (p *painter) drawLargeCard(r frame.Rect, m *state.MemberView, c *card, styl
 		p.pill(last, p.c.Fault.Solid, c.symbol+" "+c.detail.text)
 	default:
 		p.pill(last, bold(style), c.title(r.W))
-		p.drawSolidFooter(side.Row(2), m, &card{}, style)
+		if left, _ := m.ElectionTimer(); 3*left < 2*m.Raft.Timeout { // a timer that heartbeats keep resetting is noise
+			p.drawSolidFooter(side.Row(2), m, &card{}, style)
+		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 // table draws one row per member. Each column rectangle includes the header row.
 type table struct {
 	*painter
+	blocks   bool // whether log entries are drawn as large blocks, for the projector
 	pitch    int
 	enlarged bool
 
@@ -121,7 +122,7 @@ func titleRow(column frame.Rect) frame.Rect {
 // that marks a network partition.
 func (t *table) cell(column frame.Rect, i int) frame.Rect {
 	rows := t.pitch
-	if rows > 1 && (rows > 2 || t.dividesAfter(i)) {
+	if rows > 1 && !t.blocks && (rows > 2 || t.dividesAfter(i)) {
 		rows--
 	}
 	return frame.Rect{X: column.X, Y: column.Y + 1 + i*t.pitch, W: column.W, H: rows}.Intersect(column)

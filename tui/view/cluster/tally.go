@@ -154,6 +154,13 @@ func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rec
 	if row.Granted.Len() >= row.Quorum {
 		hue = p.c.Committed
 	}
+	if t.NumRows == 1 && r.H > bigRows && r.H < bigRows+4 && usesBig(p.in) { // no space for the boxes
+		end := p.drawBig(r.X, r.Y+1, hue.Text, number(row.Granted.Len())+"/"+number(row.Voters))
+		side := indent(below(r, 1), end+1-r.X)
+		p.f.TextWrap(frame.Rect{X: side.X, Y: side.Y, W: side.W, H: 2}, p.c.Strong, caption)
+		p.line(side.Row(2), span{p.in.T("view.cluster.quorum-needs", "n", number(row.Quorum)), hue.Text})
+		return below(r, bigRows+2)
+	}
 	if t.NumRows == 1 && r.H >= bigRows+2 && usesBig(p.in) {
 		t.countShown = true
 		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Granted.Len())+"/"+number(row.Voters))

@@ -131,7 +131,7 @@ func (g *grid) drawWatcher(y int, w *watch.Watcher, detailed bool) {
 		line, symbol := '━', '●'
 		switch {
 		case rev > w.Position:
-			line, symbol = '╌', '○'
+			line, symbol = '╌', '◌'
 		case rev > w.Sent:
 			symbol = '◐'
 		}
