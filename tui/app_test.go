@@ -102,7 +102,7 @@ func (s *user) view() *state.View { return s.m.session.View() }
 
 func TestHomeHasALeader(t *testing.T) {
 	if s := open(t, Options{}, 120, 40); s.view().Leader() == nil {
-		t.Fatalf("nobody leads:\n%s", s.text())
+		t.Fatalf("there is no leader:\n%s", s.text())
 	}
 }
 

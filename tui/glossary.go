@@ -27,7 +27,7 @@ func (g *glossaryLookup) open() {
 	parts = append(parts, banner.Headline, banner.Text)
 	_, below := g.frame.Bounds().SplitTop(1) // skip the tabs, which are the same on every screen
 	for y := range below.H {
-		parts = append(parts, g.frame.PlainIn(below.Row(y)))
+		parts = append(parts, g.frame.PlainText(below.Row(y)))
 	}
 	g.dialogs.Open(dialog.NewGlossary(g.look.lang, strings.Join(parts, "\n")))
 }

@@ -40,7 +40,7 @@ func TestClip(t *testing.T) {
 		t.Fatal(err)
 	}
 	if seen.View().Leader() == nil {
-		t.Error("nobody leads when it begins")
+		t.Error("there is no leader when it begins")
 	}
 	fell := uint64(0)
 	for id := got.From; id < s.m.session.Pos() && fell == 0; id++ {

@@ -26,7 +26,7 @@ func TestTwinsTellWhatIsLost(t *testing.T) {
 			if !c.LostInSecondRun || !s.m.rightFocused {
 				t.Fatalf("the right run has not lost the write:\n%s", s.text())
 			}
-			s.reads(i18n.LostInRun(lang, &c.Lost, true), i18n.Divergence(lang, c))
+			s.reads(i18n.LostWriteInTwin(lang, &c.Lost, true), i18n.Divergence(lang, c))
 			if size[0] == 120 && lang == i18n.English {
 				golden(t, "twin", s.text())
 			}

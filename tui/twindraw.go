@@ -54,7 +54,7 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 	case t.driver.captioned():
 		write(colors.Strong, t.driver.caption())
 	case c.Lost.Kind != explain.Nothing:
-		write(colors.Fault.Solid, i18n.LostInRun(t.look.lang, &c.Lost, c.LostInSecondRun))
+		write(colors.Fault.Solid, i18n.LostWriteInTwin(t.look.lang, &c.Lost, c.LostInSecondRun))
 		write(colors.Dim, divergence)
 	case c.Divergence.Kind != explain.Nothing:
 		write(colors.Strong, divergence)

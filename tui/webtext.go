@@ -111,7 +111,7 @@ func (w *webController) noticeLines() (lines []screentext.Line) {
 	if all := w.explainer.violations(); len(all) > 0 && !w.mode.traits().guided && w.dialogs.Top() == nil {
 		name := i18n.Invariant(w.look.lang, all[w.explainer.featuredIndex(all)].Name)
 		lines = append(lines, screentext.Line{
-			Kind: screentext.Bad, Mark: string(w.look.theme.Glyph.No), Text: w.look.t("play.broken", "promise", name),
+			Kind: screentext.Bad, Mark: string(w.look.theme.Glyph.No), Text: w.look.t("play.broken", "invariant", name),
 		})
 	}
 	return lines

@@ -81,10 +81,10 @@ func (k *checkCmd) start() error {
 // exemptionsText lists the faults that Raft is not designed to tolerate, and the invariants that each may violate
 // without failing the check.
 func exemptionsText(l i18n.Lang) string {
-	text := i18n.Text("check.excuses").In(l) + "\n"
+	text := i18n.Text("check.exemptions").In(l) + "\n"
 	for _, x := range fuzz.Exemptions() {
 		fault, why := i18n.Exemption(l, x.Code)
-		exempt := i18n.Text("check.excused-promises").In(l, "promises", x.Invariants)
+		exempt := i18n.Text("check.exempt-invariants").In(l, "invariants", x.Invariants)
 		text += "\n" + fault + "\n" + indented([]string{why, exempt})
 	}
 	return text
@@ -166,7 +166,7 @@ func (k *checkCmd) search(ctx context.Context, f *findings) error {
 		for i := range v.Failures {
 			b := &v.Failures[i]
 			if p := f.invariant(b.Name); p.addFailure(b) || k.all {
-				f.showProgress(seeds, i18n.Text("check.shortens").In(f.lang, "promise", b.Name))
+				f.showProgress(seeds, i18n.Text("check.shortens").In(f.lang, "invariant", b.Name))
 				p.failures = append(p.failures, k.Shrink(ctx, b))
 			}
 		}

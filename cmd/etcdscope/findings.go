@@ -95,7 +95,7 @@ func (f *findings) report(all bool) error {
 	for _, p := range f.violated {
 		slices.SortStableFunc(p.failures, shorter)
 	}
-	f.printMessage("", i18n.Text("check.breaks"), "promises", i18n.ViolationCount(f.lang, len(f.violated)), "runs", runs)
+	f.printMessage("", i18n.Text("check.breaks"), "invariants", i18n.ViolationCount(f.lang, len(f.violated)), "runs", runs)
 	f.summary()
 	for _, p := range f.violated {
 		f.printCounterexamples(p, all)
@@ -112,7 +112,7 @@ func shorter(a, b fuzz.Failure) int {
 // summary prints one line for each violated invariant.
 func (f *findings) summary() {
 	l := f.lang
-	table := [][]string{{i18n.Text("check.promise")[l], i18n.Text("check.runs")[l], i18n.Text("check.shortest")[l]}}
+	table := [][]string{{i18n.Text("check.invariant")[l], i18n.Text("check.runs")[l], i18n.Text("check.shortest")[l]}}
 	for _, p := range f.violated {
 		seed := i18n.Text("check.seed").In(l, "seed", i18n.Number(p.failures[0].Counterexample.Config.Seed))
 		table = append(table, []string{p.name, i18n.RunCount(l, p.runs), seed})
@@ -124,7 +124,7 @@ func (f *findings) summary() {
 func (f *findings) printCounterexamples(p *violatedInvariant, all bool) {
 	words := i18n.Text("check.first")
 	for i := range p.failures {
-		f.printMessage("\n# ", words, "promise", p.name, "runs", i18n.RunCount(f.lang, p.runs), "n", i18n.Number(i+1))
+		f.printMessage("\n# ", words, "invariant", p.name, "runs", i18n.RunCount(f.lang, p.runs), "n", i18n.Number(i+1))
 		_, _ = fmt.Fprint(f.out, frame.SafeLines(search.Script(f.lang, &p.failures[i])))
 		words = i18n.Text("check.other")
 		if !all {

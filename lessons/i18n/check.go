@@ -12,7 +12,7 @@ import (
 func RunCount(l Lang, n int) string { return Text("count.runs").In(l, "n", Number(n)) }
 
 // ViolationCount returns a count of violated invariants, such as "2 invariants".
-func ViolationCount(l Lang, n int) string { return Text("count.promises").In(l, "n", Number(n)) }
+func ViolationCount(l Lang, n int) string { return Text("count.invariants").In(l, "n", Number(n)) }
 
 var faultEffects = Texts("fault-effect.*")
 

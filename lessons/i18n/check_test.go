@@ -28,7 +28,7 @@ func TestViolationCount(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
-	if got := Text("check.breaks").In(Chinese, "promises", ViolationCount(Chinese, 2),
+	if got := Text("check.breaks").In(Chinese, "invariants", ViolationCount(Chinese, 2),
 		"runs", RunCount(Chinese, 6)); got !=
 		"6 次运行，违反了 2 个不变量：" {
 		t.Errorf("%q", got)

@@ -56,7 +56,7 @@ func (n Names) ExplainSimply(l Lang, a *explain.Explanation) (Narration, []Evide
 		evidence = evidence[max(0, len(evidence)-1):]
 	}
 	if m.Kind == explain.InvariantViolated && m.Diagnosis.Cause == explain.RuleDisabled {
-		evidence = []EvidenceLine{{Text: Text("play.promised").In(l, "promise", Invariant(l, m.Violation.Name))}}
+		evidence = []EvidenceLine{{Text: Text("play.guarantee").In(l, "invariant", Invariant(l, m.Violation.Name))}}
 	}
 	if a.Reason == explain.DefaultReason && m.Kind == explain.AwaitingLeader {
 		evidence = nil // the list of members that can win an election is too detailed here

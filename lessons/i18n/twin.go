@@ -50,8 +50,8 @@ func divergence(l Lang, p *explain.Divergence) string {
 	return formatForSide(l, divergences[p.Kind][l], p.InSecondRun, "who", Member(p.Member), "value", Value(l, p.Value))
 }
 
-// LostInRun returns a sentence saying that one of two compared runs lost a write that the other still has.
-func LostInRun(l Lang, m *explain.Situation, right bool) string {
+// LostWriteInTwin returns a sentence saying that one of two compared runs lost a write that the other still has.
+func LostWriteInTwin(l Lang, m *explain.Situation, right bool) string {
 	return formatForSide(l, Text("divergence.lost")[l], right, "value", Value(l, m.Value))
 }
 
@@ -105,12 +105,12 @@ func Comparison(l Lang, names [2]string, c *explain.Comparison) (lines []string)
 	}
 	for i, name := range c.Violated {
 		if name != "" {
-			text := Text("twin.broke-promise")[l]
-			lines = append(lines, formatForSide(l, text, i == 1, "promise", Invariant(l, name)))
+			text := Text("twin.violated-invariant")[l]
+			lines = append(lines, formatForSide(l, text, i == 1, "invariant", Invariant(l, name)))
 		}
 	}
 	if c.Lost.Kind != explain.Nothing {
-		lines = append(lines, LostInRun(l, &c.Lost, c.LostInSecondRun))
+		lines = append(lines, LostWriteInTwin(l, &c.Lost, c.LostInSecondRun))
 	}
 	if text := Divergence(l, c); text != "" {
 		lines = append(lines, text)

@@ -23,7 +23,7 @@ func TestEveryDivergenceHasText(t *testing.T) {
 				checkText(t, "divergence", String{Divergence(English, c), Divergence(Chinese, c)})
 			}
 			m := &explain.Situation{Value: value}
-			i18ntest.CheckSentence(t, LostInRun(English, m, right), LostInRun(Chinese, m, right))
+			i18ntest.CheckSentence(t, LostWriteInTwin(English, m, right), LostWriteInTwin(Chinese, m, right))
 		}
 	}
 	i18ntest.CheckSentence(t, Divergence(English, &explain.Comparison{}), Divergence(Chinese, &explain.Comparison{}))
@@ -34,7 +34,7 @@ func TestLostWriteIsNotReportedAsSameOutcome(t *testing.T) {
 	c := &explain.Comparison{Lost: lost, LostInSecondRun: true}
 	for _, l := range []Lang{English, Chinese} {
 		if text := Divergence(l, c); text != "" {
-			t.Errorf("%s, but also: %s", LostInRun(l, &c.Lost, true), text)
+			t.Errorf("%s, but also: %s", LostWriteInTwin(l, &c.Lost, true), text)
 		}
 	}
 }

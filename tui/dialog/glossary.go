@@ -264,6 +264,6 @@ func (s *Screen) TermAt(x, y int) *glossary.Concept {
 	if s.Cell(x, y).W == 0 { // right half of a wide character
 		x--
 	}
-	before := s.PlainIn(frame.Rect{Y: y, W: x, H: 1})
-	return glossary.MentionedAt(s.Lang, s.PlainIn(s.Bounds().Row(y)), len(before))
+	before := s.PlainText(frame.Rect{Y: y, W: x, H: 1})
+	return glossary.MentionedAt(s.Lang, s.PlainText(s.Bounds().Row(y)), len(before))
 }

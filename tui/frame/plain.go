@@ -31,8 +31,8 @@ func (f *Frame) plain(trim bool) string {
 	return out.String()
 }
 
-// PlainIn returns the unstyled text in the first row of r.
-func (f *Frame) PlainIn(r Rect) string {
+// PlainText returns the unstyled text in the first row of r.
+func (f *Frame) PlainText(r Rect) string {
 	var b strings.Builder
 	for x := r.X; x < r.Right(); x++ {
 		if c := f.Cell(x, r.Y); c.W > 0 { // skip the right half of a wide rune

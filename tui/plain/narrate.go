@@ -188,7 +188,7 @@ func (t *repl) warn(sc *explain.Instant) {
 // reportViolation reports one invariant violation.
 func (t *repl) reportViolation(m *explain.Situation) {
 	t.warned = true
-	t.announce(t.text("plain.promise-broken")+t.situationText(m), m)
+	t.announce(t.text("plain.violation-alert")+t.situationText(m), m)
 }
 
 // protocol prints the events after the event before, at the current level of detail, with IDs and times that the user

@@ -67,7 +67,7 @@ func (t *repl) status() {
 		t.print(t.situationText(&m))
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.violated)) {
-		t.say("plain.broken-promise", "promise", i18n.Invariant(t.lang(), name))
+		t.say("plain.violated-invariant", "invariant", i18n.Invariant(t.lang(), name))
 	}
 }
 

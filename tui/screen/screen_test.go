@@ -41,7 +41,7 @@ func draw(t *testing.T, s *Screen, in *Input, w, h int) *frame.Frame {
 
 func textIn(f *frame.Frame, r frame.Rect) (text string) {
 	for i := range r.H {
-		text += f.PlainIn(r.Row(i)) + "\n"
+		text += f.PlainText(r.Row(i)) + "\n"
 	}
 	return text
 }
@@ -79,7 +79,7 @@ func TestAnySize(t *testing.T) {
 			in.Projector, in.Lang = h%2 == 0, i18n.Lang(w%2)
 			f := frame.New(w+1, h+1)
 			s.Draw(f, frame.Rect{W: w, H: h}, in)
-			if outside := textIn(f, frame.Rect{X: w, W: 1, H: h}) + f.PlainIn(f.Bounds().Row(h)); squeezed(outside) != "" {
+			if outside := textIn(f, frame.Rect{X: w, W: 1, H: h}) + f.PlainText(f.Bounds().Row(h)); squeezed(outside) != "" {
 				t.Fatalf("%dx%d: drawn outside:\n%s", w, h, f.Trimmed())
 			}
 		}
@@ -91,7 +91,7 @@ func TestTimeline(t *testing.T) {
 	r := viewtest.Start(t, config.Config{}, "run 1s\ncrash n1\nrun 1s\npartition n2,n3\nrun 1s")
 	in := &Input{Input: *r.Input(), Marks: r.Marks()}
 	f := draw(t, s, in, 120, 39)
-	row := f.PlainIn(f.Bounds().Row(38))
+	row := f.PlainText(f.Bounds().Row(38))
 	for _, want := range []string{"★ term 1", "✖ n1 crash", "╳ partition"} {
 		if !strings.Contains(row, want) {
 			t.Errorf("want %q in %s", want, row)
@@ -115,7 +115,7 @@ func TestClicks(t *testing.T) {
 	s, probes := newScreen()
 	in := &Input{Input: *viewtest.Start(t, config.Config{}, "run 1s").Input()}
 	f := draw(t, s, in, 200, 59)
-	if s.Click(f, strings.Index(f.PlainIn(f.Bounds().Row(0)), "sequence"), 0, in); s.Current() != "sequence" {
+	if s.Click(f, strings.Index(f.PlainText(f.Bounds().Row(0)), "sequence"), 0, in); s.Current() != "sequence" {
 		t.Errorf("the current view is %s after a click on its tab", s.Current())
 	}
 	f = draw(t, s, in, 200, 59)

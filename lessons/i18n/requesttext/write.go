@@ -70,7 +70,7 @@ func legLine(l i18n.Lang, w *trace.WritePath, leg *trace.Leg) string {
 	}
 	return message.In(l,
 		"took", Millis(leg.Duration()), "to", Millis(leg.To-w.Begin), "from", Millis(leg.From-w.Begin),
-		"event", i18n.Number(int64(at.Event)), "deed", stageResults[leg.Stage].In(l, "who", i18n.Member(leg.StageMember)),
+		"event", i18n.Number(int64(at.Event)), "step", stageResults[leg.Stage].In(l, "who", i18n.Member(leg.StageMember)),
 		"name", i18n.Member(leg.StageMember)+" "+Stage(l, leg.Stage))
 }
 

@@ -76,7 +76,7 @@ func TestPictureMatchesState(t *testing.T) {
 		checkBars(t, f, v, in)
 		for _, target := range in.Targets {
 			if target.Kind == view.Lease {
-				checkLease(t, f.PlainIn(target.Rect.Row(0)), in, lease.ID(target.Lease))
+				checkLease(t, f.PlainText(target.Rect.Row(0)), in, lease.ID(target.Lease))
 			}
 		}
 		if !f.Equal(viewtest.Draw(t, New(), in, w, h)) {
@@ -105,7 +105,7 @@ func checkBars(t *testing.T, f *frame.Frame, v *View, in *view.Input) {
 		if i < 0 {
 			continue
 		}
-		s, text := span{op: v.chart.Bars[i].Op, first: -1}, f.PlainIn(target.Rect)
+		s, text := span{op: v.chart.Bars[i].Op, first: -1}, f.PlainText(target.Rect)
 		if m := revision.FindStringSubmatch(text); m != nil && (m[1] != fmt.Sprint(s.op.Rev) || s.op.State != api.OpDone) {
 			t.Errorf("%q shows request %d with revision %d", text, s.op.ID, s.op.Rev)
 		}

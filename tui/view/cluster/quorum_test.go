@@ -72,7 +72,8 @@ func TestProjectorDigits(t *testing.T) {
 			case view.Member:
 				p.checkLargeCard(target.Rect, m)
 			case view.Entry:
-				if e, _ := m.Raft.Entry(target.Index); numbers(p.text(target.Rect))[0] != uint64(e.Term) {
+				if e, _ := m.Raft.Entry(target.Index); numbers(p.text(target.Rect))[0] != uint64(e.Term) ||
+					strings.Contains(p.text(target.Rect), "✓") != (e.Index <= m.Raft.Commit && in.Connectivity.OnDisk(m, e.Index)) {
 					t.Errorf("%+v is drawn as %q", target, p.text(target.Rect))
 				}
 			}
@@ -87,7 +88,7 @@ func (p *picture) checkLargeCard(r frame.Rect, m *state.MemberView) {
 	want := picture{f: frame.New(r.W, r.H)}
 	name := frame.Rect{W: bigtext.Large.Draw(want.f, 1, 0, frame.Style{}, fmt.Sprint("n", uint64(m.ID))), H: 3}
 	got := p.text(frame.Rect{X: r.X, Y: r.Y, W: name.W, H: name.H})
-	if got != want.text(name) || !strings.Contains(p.text(r), fmt.Sprint("t", m.Raft.Term)) {
+	if got != want.text(name) || !slices.Equal(numbers(p.text(r.Row(1))), []uint64{uint64(m.Raft.Term)}) {
 		p.Errorf("the card of n%d in term %d is\n%s", m.ID, m.Raft.Term, p.text(r))
 	}
 }

@@ -135,7 +135,7 @@ func TestOptions(t *testing.T) {
 		{"names", func(in *view.Input) { in.Names = []string{"Ana"} }, []string{"Ana put seat=ben"}, []string{"c1"}},
 		{
 			"projector", func(in *view.Input) { in.Projector = true },
-			[]string{"█", "quorum 3", "[t1      ]", "#4"},
+			[]string{"█", "quorum 3", "[t1]", "#4"},
 			[]string{"WAL"},
 		},
 		{"projector in ASCII", func(in *view.Input) {

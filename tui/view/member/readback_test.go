@@ -56,7 +56,7 @@ func readBack(t *testing.T, v *View, in *view.Input, w, h int) {
 func (r *reader) text(rect frame.Rect) string {
 	var lines []string
 	for y := rect.Y; y < rect.Bottom(); y++ {
-		lines = append(lines, r.f.PlainIn(frame.Rect{X: rect.X, Y: y, W: rect.W, H: 1}))
+		lines = append(lines, r.f.PlainText(frame.Rect{X: rect.X, Y: y, W: rect.W, H: 1}))
 	}
 	return strings.Join(lines, "\n")
 }

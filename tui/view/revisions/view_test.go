@@ -81,7 +81,7 @@ func check(t *testing.T, v *View, in *view.Input, w, h int) {
 	}
 	columns, keys, watchersShown := map[int64]int{}, map[string]bool{}, 0
 	for _, target := range in.Targets {
-		switch text := f.PlainIn(target.Rect); {
+		switch text := f.PlainText(target.Rect); {
 		case target.Kind == view.Revision:
 			columns[target.Revision] = target.Rect.X + 1
 			if strings.Trim(text, " │") != fmt.Sprint(target.Revision) {

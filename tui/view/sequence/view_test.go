@@ -63,7 +63,7 @@ func TestPictureMatchesHistory(t *testing.T) {
 			if target.Kind == view.Message {
 				checkMessage(t, f, &cols, in, target)
 			} else if target.Kind == view.Member && (!target.Rect.Contains(cols.x(target.Member), 0) ||
-				!strings.Contains(f.PlainIn(target.Rect), "n"+num(target.Member))) {
+				!strings.Contains(f.PlainText(target.Rect), "n"+num(target.Member))) {
 				t.Errorf("the name of n%d is not above its lifeline:\n%s", target.Member, f.Trimmed())
 			}
 		}
@@ -150,7 +150,7 @@ func checkMessage(t *testing.T, f *frame.Frame, cols *columns, in *view.Input, t
 	y := target.Rect.Bottom() - 1
 	text := ""
 	for row := target.Rect.Y; row <= y; row++ {
-		text += f.PlainIn(frame.Rect{X: cols.lanes.X, Y: row, W: cols.lanes.W, H: 1})
+		text += f.PlainText(frame.Rect{X: cols.lanes.X, Y: row, W: cols.lanes.W, H: 1})
 	}
 	if n := labelNumber.FindStringSubmatch(text); n != nil && n[1] != num(m.Term) && n[2] != num(m.Index) {
 		t.Errorf("%q is the label of %+v", n[0], m.Message)

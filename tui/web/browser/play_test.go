@@ -96,6 +96,7 @@ func testOffline(browser context.Context, t *testing.T, dir string) {
 	p.click("#try")
 	p.waitForText("The cluster is yours")
 	p.click("#home")
+	p.waitForURL(sitePath) // otherwise the next click may find its node in the page that is being left
 	p.click(`a[href="demo/odd.html"]`)
 	p.waitForURL(playPath + "?lang=en#demo=odd")
 	p.waitForText("Are four members safer")
