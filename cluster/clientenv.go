@@ -73,7 +73,7 @@ func (c *Cluster) clientRequest(it *event.ScheduledEvent, e *event.Event) bool {
 	}
 	m := c.member(it.Member)
 	e.Incarnation = m.Incarnation()
-	if !m.Up() {
+	if !m.Up() || m.Stopping() && it.From == raft.None {
 		e.Err = apierr.ErrConnRefused
 		c.clients.HandleConnectionRefused(o, e)
 		return true

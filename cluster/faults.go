@@ -21,6 +21,15 @@ func (c *Cluster) Kill(ids []raft.ID, e *event.Event) {
 	}
 }
 
+// Stop shuts members down as SIGTERM does. A member stays up until it has finished its requests and, if it is the leader,
+// transferred its leadership.
+func (c *Cluster) Stop(ids []raft.ID, e *event.Event) {
+	c.recordChange(fault.Change{Kind: fault.Stopped, Members: ids}, e)
+	for _, id := range ids {
+		c.member(id).Stop(e)
+	}
+}
+
 // PowerOff cuts the power to members. They lose their memory and any data that was not synced.
 func (c *Cluster) PowerOff(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.PowerLost, Members: ids}, e)

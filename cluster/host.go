@@ -79,6 +79,15 @@ func (h *host) ConnectedSince(to raft.ID, since clock.Time) bool {
 		c.net.ConnectedSince(to, self) <= since
 }
 
+// ActiveSince returns the time at which the current connection to a peer was established, or false if there is none.
+func (h *host) ActiveSince(to raft.ID) (clock.Time, bool) {
+	c, self := h.cluster, h.server.ID()
+	if !c.connected(self, to) {
+		return 0, false
+	}
+	return max(c.member(to).StartedAt(), c.net.ConnectedSince(self, to), c.net.ConnectedSince(to, self)), true
+}
+
 // RequestOf returns the client operation that proposed a recent entry, or 0.
 func (h *host) RequestOf(term raft.Term, index raft.Index) api.OpID {
 	op, _ := h.cluster.proposals.get(term, index)

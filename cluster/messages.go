@@ -138,7 +138,7 @@ func (c *Cluster) misaddressed(msg *transport.Message) bool {
 // selectable reports whether clients may choose the member as their endpoint. A member that is not ready yet qualifies
 // only if no other member is ready.
 func (c *Cluster) selectable(id raft.ID) bool {
-	ready := func(m *server.Server) bool { return m.AcceptsClients() && m.Serving() }
+	ready := func(m *server.Server) bool { return m.AcceptsClients() && m.Serving() && !m.Stopping() }
 	m := c.member(id)
 	return ready(m) || m.AcceptsClients() && !slices.ContainsFunc(c.members, ready)
 }

@@ -30,7 +30,7 @@ type campaignState struct {
 func (c *Cluster) isMilestone(e *event.Event) bool {
 	milestone := e.Milestone || e.Lock != nil || e.DiskFailed
 	switch e.Kind {
-	case event.UserCommand, event.SnapshotInstall, event.MemberStop:
+	case event.UserCommand, event.SnapshotInstall, event.MemberStop, event.Shutdown:
 		milestone = true
 	case event.InitialCheck:
 		milestone = milestone || e.Err != "" // the check failed, so the member does not start

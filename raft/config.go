@@ -19,7 +19,8 @@ const (
 	ReadOnlyLeaseBased                 // rely on CheckQuorum, which detects lost leadership only after a delay
 )
 
-// Config holds the parameters of a Node. Only Rules can be changed later, with SetRules.
+// Config holds the parameters of a Node. Only the rules and the timing can be changed later, with SetRules and
+// SetTiming.
 type Config struct {
 	ID            ID
 	ElectionTick  int // election timeout in ticks; also used by CheckQuorum and the leader lease
@@ -111,9 +112,9 @@ type Persisted struct {
 func (p Persisted) Validate() error { return p.validate(Switches{}) }
 
 // validate is like Validate, but if a safety rule is disabled it tolerates decreasing terms and a lost log suffix.
-// ConfigOnAppend and StayCandidate do not relax the checks, because the paper's variants are as safe as etcd's.
+// The switches that select the paper's variant of a rule do not relax the checks, because it is as safe as etcd's.
 func (p Persisted) validate(rules Switches) error {
-	rules.ConfigOnAppend, rules.StayCandidate = false, false
+	rules.ConfigOnAppend, rules.StayCandidate, rules.KeepTimerOnNewTerm = false, false, false
 	problems := p.Snapshot.Conf.problems()
 	if p.Conf != nil {
 		problems = append(problems, p.Conf.problems()...)

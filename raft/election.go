@@ -104,9 +104,13 @@ func (n *Node) stepHigherTerm(m *Message) bool {
 		n.ignore(m, ruleSwitchedOff)
 		return false
 	}
+	hadTimer, elapsed, timeout := n.role != Leader, n.elapsed, n.timeout
 	n.becomeFollower(m.Term, ruleHigherTerm, m.From)
-	// For messages from a leader, handleFromLeader resets the election timer.
-	if !m.Type.fromLeader() {
+	switch {
+	case m.Type.fromLeader(): // handleFromLeader resets the election timer
+	case hadTimer && n.cfg.Rules.KeepTimerOnNewTerm:
+		n.elapsed, n.timeout = elapsed, timeout
+	default:
 		n.resetTimer(ruleTimerTerm, m.From)
 	}
 	return true

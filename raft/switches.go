@@ -27,6 +27,9 @@ type Switches struct {
 	LearnersRejectVotes bool `rule:"learners-vote" source:"etcd: campaign_learner_must_vote"`
 	// StayCandidate keeps a candidate that has lost in that role until its timer expires, as in the paper.
 	StayCandidate bool `rule:"lost-election" source:"etcd: VoteLost"`
+	// KeepTimerOnNewTerm leaves the election timer running when a member merely learns of a higher term. As in the
+	// paper, only a granted vote, a message from the leader or the member's own campaign resets it.
+	KeepTimerOnNewTerm bool `rule:"timer-term" source:"etcd: reset"`
 	// CountOldVotes counts votes from earlier terms.
 	CountOldVotes bool `rule:"votes-of-own-term" source:"Raft §5.1"`
 	// IgnoreHigherTerm prevents a leader from stepping down when it sees a higher term.

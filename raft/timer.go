@@ -68,6 +68,14 @@ func (n *Node) waitsForConf() bool {
 // which has no election timer.
 func (n *Node) SetTimer(left int) { n.timeout = n.elapsed + max(1, left) }
 
+// SetTiming adopts the ElectionTick, HeartbeatTick and Timeout of cfg, which must be valid. The ticks that have already
+// elapsed count toward the new timeouts.
+func (n *Node) SetTiming(cfg Config) {
+	n.cfg.ElectionTick, n.cfg.HeartbeatTick, n.cfg.Timeout = cfg.ElectionTick, cfg.HeartbeatTick, cfg.Timeout
+	n.termTimeout = n.cfg.timeout(n.term)
+	n.timeout = n.termTimeout
+}
+
 // promotable reports whether the node may become leader: it must be a voter and have no pending snapshot.
 func (n *Node) promotable() bool { return n.log.snapshot == nil && n.isVoter(n.cfg.ID) }
 

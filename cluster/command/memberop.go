@@ -20,7 +20,7 @@ type memberOp struct {
 	do     func(*cluster.Cluster, []raft.ID, *event.Event)
 }
 
-var memberOps = []*memberOp{align, campaign, crash, isolate, moveLeader, pause, poweroff, resume, spread, wipe}
+var memberOps = []*memberOp{align, campaign, crash, isolate, moveLeader, pause, poweroff, resume, spread, stop, wipe}
 
 // MemberCommand returns a command of the given kind whose only arguments are members. If kind is not such a command,
 // the result has no Action.

@@ -57,6 +57,7 @@ var timeSpecs = []*Spec{
 
 var nodeSpecs = []*Spec{
 	moveLeaderSpec, ruleSpec, rulesSpec, campaignSpec, crashSpec, pauseSpec, poweroffSpec, restartSpec, resumeSpec,
+	stopSpec,
 }
 
 var networkSpecs = []*Spec{

@@ -50,7 +50,7 @@ func (c Config) With(x Change) (Config, error) {
 	case ChangeProfile:
 		c.Profile, c.Timing = x.Value, Timing{}
 	case ChangeFlag:
-		c.Flags, err = c.Flags.With(x.Name, x.Value)
+		c, err = c.WithFlag(x.Name, x.Value)
 	default:
 		err = errdefs.UnknownName(errdefs.Value, x.Kind, ChangeKinds())
 	}

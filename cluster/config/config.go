@@ -112,6 +112,7 @@ func (c Config) Complete() (Config, error) {
 		problems = append(problems, errdefs.UnknownName(errdefs.Profile, c.Profile, ProfileNames()))
 	}
 	c.Timing = c.Timing.withDefaults(base)
+	problems = append(problems, c.applyTimingFlags())
 	c.Off = slices.Compact(slices.Sorted(slices.Values(c.Off)))
 	if c.Nodes < 1 || c.Nodes > MaxNodes {
 		problems = append(problems, SizeError(c.Nodes))

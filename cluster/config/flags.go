@@ -34,6 +34,9 @@ type Flags struct {
 	ReadOnlyOption         string     `json:"readOnlyOption,omitempty"`         // safe (or empty), lease-based
 	BcryptCost             int        `json:"bcryptCost,omitempty"`             // 0: 4
 	WatchProgressInterval  clock.Time `json:"watchProgressInterval,omitempty"`  // 0: ten minutes
+	// ElectionTimeout and HeartbeatInterval override the profile's timing. Read the effective values from Config.Timing.
+	ElectionTimeout   clock.Time `json:"electionTimeout,omitempty"`
+	HeartbeatInterval clock.Time `json:"heartbeatInterval,omitempty"`
 }
 
 // Default and permitted flag values.
@@ -113,7 +116,9 @@ var flagTable = [...]struct {
 	{"corrupt-check-time", func(f *Flags, v string) bool {
 		return setTime(&f.CorruptCheckTime, v)
 	}},
+	{FlagElectionTimeout, func(f *Flags, v string) bool { return setMilliseconds(&f.ElectionTimeout, v) }},
 	{"feature-gates", setGates},
+	{FlagHeartbeatInterval, func(f *Flags, v string) bool { return setMilliseconds(&f.HeartbeatInterval, v) }},
 	{"max-request-bytes", func(f *Flags, v string) bool {
 		n, err := strconv.Atoi(v)
 		f.MaxRequestBytes = n

@@ -8,7 +8,7 @@ import (
 
 // RulesNotInPaper lists the etcd rules that are not in Figure 2 of the Raft paper. Some appear in later sections of the
 // paper.
-var RulesNotInPaper = []string{"checkquorum", "lost-election", "noop", "prevote", "vote-lease"}
+var RulesNotInPaper = []string{"checkquorum", "lost-election", "noop", "prevote", "timer-term", "vote-lease"}
 
 // presets lists the rule presets, each with the rules that it disables.
 var presets = []struct {

@@ -50,7 +50,7 @@ var LivenessRules = []string{
 	"keep-catch-up-entries", "keep-log-while-sending", "learner-ready", "learners-do-not-count", "learners-vote",
 	"lock-waits-for-predecessor", "lost-election", "no-proposals-in-transfer", "noop", "prevote", "probe-after-reject",
 	"random-timeout", "reject-hint", "removed-stays-out", "session-key-has-lease", "snapshot-only-to-active",
-	"step-down", "strict-reconfig", "transfer-caught-up", "vote-lease", "watch-requires-leader",
+	"step-down", "strict-reconfig", "timer-term", "transfer-caught-up", "vote-lease", "watch-requires-leader",
 }
 
 // allRules holds the rules declared in this package and in the tags of RuleSet, sorted by name.

@@ -53,6 +53,7 @@ const (
 	InitialCheck                     // a member ran its corruption check at startup
 	DeferredCommand                  // a member executed its part of a command for several members
 	RequestTimeout                   // a request timed out on the server
+	Shutdown                         // a member that received SIGTERM began to transfer its leadership, or exited
 )
 
 // RestoreSteps is the number of RestoreStep events that precede the one in which the member starts.

@@ -87,7 +87,7 @@ func (e *Event) ComputeLevel() Level {
 		return level
 	}
 	switch e.Kind {
-	case UserCommand, ClientResponse, ClientTimeout, WatchEvent, SnapshotInstall, MemberStop:
+	case UserCommand, ClientResponse, ClientTimeout, WatchEvent, SnapshotInstall, MemberStop, Shutdown:
 		return LevelSummary
 	}
 	if e.DiskFailed || e.Kind == RestoreStep && e.Payload == Count(RestoreSteps) {

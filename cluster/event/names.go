@@ -22,7 +22,7 @@ var kindNames = [...]string{
 	PeerReport: "peer_report", MemberStop: "member_stop", SnapshotSave: "snapshot_file", SnapshotDone: "snapshot_done",
 	FilePurge: "file_purge", ProgressRequest: "progress_request",
 	RestoreStep: "restore_step", InitialCheck: "initial_check",
-	DeferredCommand: "obey", RequestTimeout: "request_timeout",
+	DeferredCommand: "obey", RequestTimeout: "request_timeout", Shutdown: "shutdown",
 }
 
 // lockEventNames holds the names by which predicates count transitions into a lock state. States without a name are not

@@ -63,6 +63,7 @@ const (
 	WALTailRepaired               // Member truncated a torn record at the end of its WAL
 	WaitingForReady               // the request waits until the member is ready to serve clients
 	ReadinessPending              // a starting member asked how far it must apply before serving clients
+	ExitedCleanly                 // Member committed its backend and exited after SIGTERM
 	NumNoteCodes           = iota // number of note codes
 )
 
@@ -83,7 +84,7 @@ var noteNames = [NumNoteCodes]string{
 	WaitingForLeader: "waits_for_leader", WaitingForToken: "waits_for_token", WallClockSet: "wall_clock",
 	WatcherUnsynced: "watch_behind", WatchCreated: "watch_created",
 	ReachabilityUnknown: "without_proof", NewClusterBootstrapped: "founds_another", TokenIgnored: "token_ignored",
-	WaitingForReady: "waits_for_start", ReadinessPending: "serves_soon",
+	WaitingForReady: "waits_for_start", ReadinessPending: "serves_soon", ExitedCleanly: "exited",
 }
 
 // String returns the name of the code, such as "link_cut".

@@ -51,6 +51,7 @@ var kindRules = [...]raft.Rule{
 	InitialCheck:     {ID: "initial-corrupt-check", Source: "etcd corruptionChecker.InitialCheck"},
 	CorruptCheck:     {ID: "corruption-check", Source: "etcd corrupt.go"},
 	RequestTimeout:   {ID: "request-timeout", Source: "etcd ServerConfig.ReqTimeout"},
+	Shutdown:         {ID: "graceful-shutdown", Source: "etcd EtcdServer.Stop"},
 }
 
 // The rules for responses to reads, which do not go through the log.

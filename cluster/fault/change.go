@@ -35,6 +35,7 @@ type Kind uint8
 // The kinds of changes. The values are not hashed, so they may be reordered.
 const (
 	Killed            Kind = iota + 1 // Members were killed; their files are intact
+	Stopped                           // Members received SIGTERM; they exit now or after a leadership transfer
 	PowerLost                         // Members lost power, and with it any unsynced data
 	Started                           // Members were started, after being killed if they were running
 	Paused                            // Members were paused; their clocks keep running
@@ -73,6 +74,7 @@ var kindTraits = [numKinds]struct {
 	affectsRequests bool // see AffectsRequests
 }{
 	Killed:            {fault: true, affectsRequests: true},
+	Stopped:           {fault: true, affectsRequests: true},
 	PowerLost:         {fault: true, affectsRequests: true},
 	Started:           {affectsRequests: true},
 	Paused:            {fault: true, affectsRequests: true},

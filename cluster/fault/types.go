@@ -12,6 +12,7 @@ import (
 // with [Generic].
 var (
 	Crash            = builtin("crash", OnMember, NoArg, "crash n1", "restart all")
+	Stop             = builtin("stop", OnMember, NoArg, "stop n1", "restart all")
 	PowerOff         = builtin("poweroff", OnMember, NoArg, "poweroff n1", "restart all")
 	Pause            = builtin("pause", OnMember, NoArg, "pause n1", "resume all")
 	ClockRate        = builtin("clock", OnMember, Rate, "clock n1 2", "clock all 1")
@@ -31,8 +32,8 @@ var (
 // Types returns every type of fault.
 func Types() []*Type {
 	return []*Type{
-		Crash, PowerOff, Pause, ClockRate, SlowDisk, DiskFull, FsyncError, LostFsync, TornWrite, MisdirectedWrite,
-		Cut, Delay, Loss, Hold, ClientPause,
+		Crash, Stop, PowerOff, Pause, ClockRate, SlowDisk, DiskFull, FsyncError, LostFsync, TornWrite,
+		MisdirectedWrite, Cut, Delay, Loss, Hold, ClientPause,
 	}
 }
 

@@ -76,6 +76,7 @@ const (
 	SetRules
 	ClientEndpointHealth
 	ExternalCall
+	Stop
 )
 
 // commandNames holds the name of each command. Predicates count commands by these names, so they must not change.
@@ -101,7 +102,7 @@ var commandNames = [...]string{
 	ClientLock: "lock", Unlock: "unlock", ClientElect: "elect",
 	Proclaim: "proclaim", Resign: "resign", ClientObserve: "elect",
 	PauseClient: "client pause", ResumeClient: "client resume",
-	SetInitialState: "scene logs",
+	SetInitialState: "scene logs", Stop: "stop",
 	SnapshotRestore: "snapshot restore", ClientAuth: "auth", // see api.AuthMethod for the individual commands
 }
 

@@ -2,8 +2,10 @@ package server
 
 import (
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
 )
 
@@ -26,9 +28,13 @@ func (s *Server) SetRules(cfg *config.Config) {
 
 // SetFlags replaces the member's configuration with one that has different etcd flags, and reschedules periodic tasks.
 func (s *Server) SetFlags(cfg *config.Config, cause uint64) {
+	retimed := cfg.Timing != s.config.Timing
 	s.config, s.dirty = cfg, true
 	if !s.up {
 		return
+	}
+	if retimed {
+		s.adoptTiming()
 	}
 	s.state.lessor.SetCheckpoints(cfg.Flags.LeaseCheckpoint, s.leaseNow())
 	s.expirer.schedule(cause)
@@ -36,6 +42,20 @@ func (s *Server) SetFlags(cfg *config.Config, cause uint64) {
 		s.checker.start(cause)
 		s.autoCompact.start(cause)
 	}
+}
+
+// adoptTiming makes a running member follow a new election timeout or heartbeat interval.
+func (s *Server) adoptTiming() {
+	s.raft.node.SetTiming(raftConfig(s.id, s.config))
+	s.state.lessor.SetMinTTL(minLeaseTTL(&s.config.Timing))
+	if !s.paused && !s.checker.initial {
+		s.raft.scheduleTick()
+	}
+}
+
+// minLeaseTTL returns the shortest TTL that a member grants, in seconds.
+func minLeaseTTL(t *config.Timing) int64 {
+	return lease.MinTTL(t.ElectionMin, lease.Time(t.Tick), lease.Time(clock.Second))
 }
 
 // SetClockRate sets the speed of the member's clock, in thousandths of simulation time. A rate of 0 stops the clock.

@@ -47,6 +47,7 @@ func (h host) SendToPeer(to raft.ID, task event.Task) bool {
 func (h host) Respond(to api.OpID, resp *api.Response, _ uint64) { h.responses[to] = resp }
 
 func (host) ClientReady(api.OpID) bool                           { return true }
+func (host) ActiveSince(raft.ID) (clock.Time, bool)              { return 0, true }
 func (host) ConnectedSince(raft.ID, clock.Time) bool             { return true }
 func (host) RequestOf(raft.Term, raft.Index) api.OpID            { return 0 }
 func (host) Trace([]raft.TraceEvent, []raft.Entry, *event.Event) {}

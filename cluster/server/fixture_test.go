@@ -68,6 +68,8 @@ func (h *fakeHost) Respond(to api.OpID, resp *api.Response, _ uint64) {
 	h.responses[to] = append(h.responses[to], resp)
 }
 
+func (h *fakeHost) ActiveSince(to raft.ID) (clock.Time, bool) { return 0, h.ConnectedSince(to, 0) }
+
 func (h *fakeHost) ConnectedSince(to raft.ID, _ clock.Time) bool {
 	return !slices.Contains(h.disconnected, to)
 }

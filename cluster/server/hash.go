@@ -99,6 +99,9 @@ func (p *process) hashServices(h *hashing.Hasher) {
 	for _, req := range p.readiness.held {
 		h.Uint(uint64(req.ID))
 	}
+	if d := p.shutdown; d.deadline != 0 {
+		h.Uint(uint64(d.deadline)<<8 | uint64(d.transferee))
+	}
 	if run := p.defrag.run; run != nil {
 		h.Uint(uint64(run.copied)<<32 | uint64(run.total))
 	}

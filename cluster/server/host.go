@@ -27,6 +27,8 @@ type Host interface {
 	ClientReady(op api.OpID) bool
 	// ConnectedSince reports whether the connection to a peer has been up continuously since the given time.
 	ConnectedSince(to raft.ID, since clock.Time) bool
+	// ActiveSince returns the time at which the current connection to a peer was established, or false if there is none.
+	ActiveSince(to raft.ID) (clock.Time, bool)
 	// RequestOf returns the client request that a log entry carries, or 0 if unknown. It only annotates events.
 	RequestOf(term raft.Term, index raft.Index) api.OpID
 	// Trace reports what Raft did during an event, and which entries it removed from its log.

@@ -36,6 +36,7 @@ type Server struct {
 type process struct {
 	startedAt clock.Time
 	recovery  *state.Recovery // for observers; nil unless this process is a restart
+	shutdown  shutdown
 
 	transport raftTransport
 	raft      raftNode
@@ -212,6 +213,8 @@ func (s *Server) runBackground(task *event.Task, e *event.Event) (happened bool,
 		e.Err = apierr.ErrMemberRemoved.Error()
 		s.kill(state.DownRemoved, e.ID)
 		return true, nil
+	case event.Shutdown:
+		return s.continueShutdown(task.Cause, e), nil
 	case event.LeaseCheck:
 		return s.expirer.check(e), nil
 	case event.LeaseExpire:

@@ -91,7 +91,7 @@ func (sm *stateMachine) loadSnapshot(index raft.Index) error {
 // load reads the state from the backend.
 func (sm *stateMachine) load() (err error) {
 	sm.dir.mount()
-	rules, t := sm.config.RuleSet(), &sm.config.Timing
+	rules := sm.config.RuleSet()
 	if sm.kv, err = mvcc.OpenWith(sm.dir.backend, rules.Mvcc); err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func (sm *stateMachine) load() (err error) {
 	}
 	sm.alarms = nil
 	sm.lessor = lease.New(lease.Config{
-		MinTTL: lease.MinTTL(t.ElectionMin, lease.Time(t.Tick), lease.Time(clock.Second)),
+		MinTTL: minLeaseTTL(&sm.config.Timing),
 		Member: uint64(sm.id), Checkpoints: sm.config.Flags.LeaseCheckpoint, Rules: rules.Lease,
 	})
 	if err := sm.loadAuth(); err != nil {

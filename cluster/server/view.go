@@ -45,7 +45,7 @@ func (s *Server) describeProcess(v *state.MemberView) {
 	v.Disk.Saving, v.Disk.Syncing = s.raft.ready.seq != 0, s.raft.syncing
 	v.Disk.BusyUntil, v.Disk.FsyncLatency = s.raft.syncDoneAt, s.dir.fsyncTime(v.Disk.Tail)
 	v.PendingApplies, v.BackendBusy, v.PendingRequests = len(s.applyLoop.committed), s.lock.committing, s.pendingRequests()
-	v.InitialCheck, v.Serving = s.checker.initial, s.readiness.serving
+	v.InitialCheck, v.Serving, v.Stopping = s.checker.initial, s.readiness.serving, s.Stopping()
 	v.Receiving, v.Installing = slices.Clone(s.snapshots.receiving), s.snapshots.installing
 	v.PendingSnapshot, v.SnapshotIndex = s.snapshots.saving.Index, s.storage.snapshotIndex
 	v.Reads, v.LastRead, v.Recovery = s.reads.view(), s.state.lastRead, s.recovery

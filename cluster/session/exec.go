@@ -93,7 +93,7 @@ func (s *Session) Run(c *command.Call) (reply.Result, error) {
 }
 
 func (s *Session) call(c *command.Call) (reply.Result, error) {
-	c.Resolve(s.config.Timing.Tick)
+	c.Resolve(s.Tick())
 	if c.Command != nil {
 		switch {
 		case command.RestoreOf(c.Command) != nil:

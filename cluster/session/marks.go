@@ -97,7 +97,7 @@ func (b *branch) noteMarks(e *event.Event) {
 	}
 	for i := range e.Changes {
 		switch x := &e.Changes[i]; x.Kind {
-		case fault.Killed:
+		case fault.Killed, fault.Stopped:
 			b.mark(e, "x"+memberNumbers(x.Members), "crash")
 		case fault.PowerLost:
 			b.mark(e, "X"+memberNumbers(x.Members), "crash")

@@ -187,9 +187,12 @@ func (s *Session) eventDue(until clock.Time) bool {
 	return ok && at <= until
 }
 
-// AdvanceTicks advances to the nth tick boundary from now. A tick lasts Timing.Tick of virtual time.
+// Tick returns the duration of a tick at the current position. The flag heartbeat-interval can change it.
+func (s *Session) Tick() clock.Time { return s.live.PartialView().Config.Timing.Tick }
+
+// AdvanceTicks advances to the nth tick boundary from now.
 func (s *Session) AdvanceTicks(n int) error {
-	tick := s.config.Timing.Tick
+	tick := s.Tick()
 	_, err := s.RunTo((s.at/tick+clock.Time(n))*tick, 0)
 	return err
 }
@@ -199,7 +202,7 @@ func (s *Session) RewindTicks(n int) error {
 	if s.pos == s.Oldest() && s.pos > 0 {
 		return s.atOldest()
 	}
-	tick := s.config.Timing.Tick
+	tick := s.Tick()
 	return s.SeekTime(max(((s.at+tick-1)/tick-clock.Time(n))*tick, s.timeOf(s.Oldest())))
 }
 

@@ -6,6 +6,7 @@ import "etcdscope/cluster/apierr"
 const (
 	DownNotStarted = "not started" // the member has never run
 	DownCrashed    = "crashed"     // killed by a command
+	DownStopped    = "stopped"     // shut down by a command
 	DownPowerOff   = "power off"   // powered off by a command
 	DownRemoved    = "removed from the cluster"
 	DownRestoring  = "being restored" // its data directory is being restored from a snapshot
@@ -20,7 +21,8 @@ func (v *View) AwaitsRestart(m *MemberView) bool {
 // DownWithError reports whether the member stopped or failed to start because of an error, such as a corrupt file.
 func (m *MemberView) DownWithError() bool {
 	switch m.DownReason {
-	case "", DownNotStarted, DownCrashed, DownPowerOff, DownRemoved, DownRestoring, apierr.ErrMemberRemoved.Error():
+	case "", DownNotStarted, DownCrashed, DownStopped, DownPowerOff, DownRemoved, DownRestoring,
+		apierr.ErrMemberRemoved.Error():
 		return false
 	}
 	return !m.Up

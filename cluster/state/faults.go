@@ -46,6 +46,8 @@ func (m *MemberView) appendFaults(list fault.List) fault.List {
 		list = append(list, fault.Active{Type: fault.Pause, Member: m.ID})
 	case m.DownReason == DownCrashed:
 		list = append(list, fault.Active{Type: fault.Crash, Member: m.ID})
+	case m.Stopping || m.DownReason == DownStopped:
+		list = append(list, fault.Active{Type: fault.Stop, Member: m.ID})
 	case m.DownReason == DownPowerOff:
 		list = append(list, fault.Active{Type: fault.PowerOff, Member: m.ID})
 	}

@@ -24,6 +24,7 @@ type MemberView struct {
 	ID              raft.ID
 	Up              bool
 	Paused          bool
+	Stopping        bool   // whether the member is still up after SIGTERM
 	DownReason      string // one of the Down constants or an error message; empty while up
 	Incarnation     uint32
 	ClusterID       uint64    // cluster to which the member belongs

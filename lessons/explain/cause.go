@@ -197,7 +197,7 @@ func (q *explainer) activeFault(about func(raft.ID) bool) uint64 {
 // selects.
 func (q *explainer) lasts(x *fault.Change, about func(raft.ID) bool) bool {
 	switch x.Kind {
-	case fault.Killed, fault.PowerLost, fault.Paused:
+	case fault.Killed, fault.Stopped, fault.PowerLost, fault.Paused:
 		return slices.ContainsFunc(x.Members, func(m raft.ID) bool { return about(m) && !q.g.Running(m) })
 	case fault.Partitioned:
 		return q.g.Groups > 1

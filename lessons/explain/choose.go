@@ -73,7 +73,10 @@ func (r *Reader) SteadyState(s *Instant) Situation {
 	if r.conn.Conf == nil {
 		return Situation{}
 	}
-	m, ok := r.inProgress(s)
+	m, ok := r.conn.removalUnknown()
+	if !ok {
+		m, ok = r.inProgress(s)
+	}
 	if !ok {
 		m = r.conn.steadyState()
 	}
@@ -157,7 +160,7 @@ func (r *Reader) holds(n *Situation) bool {
 	case Crashed:
 		m := g.Member(n.Member)
 		return m != nil && !m.Up && len(m.Disk.Files) > 0 // a member with a wiped disk has no state left to report
-	case PowerLost, Stopped, AlreadyBootstrapped, PeersUnreachable, NotAMember:
+	case PowerLost, ShutDown, Stopped, AlreadyBootstrapped, PeersUnreachable, NotAMember:
 		return !g.Running(n.Member)
 	case AlreadyVoted:
 		return r.late(n)

@@ -221,6 +221,8 @@ func (r *Reader) noteStart(e *event.Event, x *fault.Change) {
 // downKind returns the Kind that describes why m is down, distinguishing rejected joins from crashes.
 func downKind(m *state.MemberView) Kind {
 	switch {
+	case m.DownReason == state.DownStopped:
+		return ShutDown
 	case m.AlreadyBootstrapped():
 		return AlreadyBootstrapped
 	case m.DownReason == apierr.ErrNoClusterInfo.Error():

@@ -90,6 +90,8 @@ var table = [kinds]importance{
 	DiskError:           {rank: faultRank, announce: AnnounceOnEvent},
 	LostWrite:           {decisive: true},
 	InvariantViolated:   {decisive: true},
+	ShutDown:            {rank: faultRank, decisive: true, announce: AnnounceOnEvent},
+	RemovalUnknown:      {announce: AnnounceOnChange},
 	CompareFailed:       {rank: 6, announce: AnnounceOnEvent},
 }
 

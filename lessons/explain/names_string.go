@@ -85,21 +85,23 @@ func _() {
 	_ = x[LostWrite-74]
 	_ = x[InvariantViolated-75]
 	_ = x[CompareFailed-76]
-	_ = x[ElectionTimeout-77]
-	_ = x[Following-78]
-	_ = x[AwaitingHeartbeat-79]
-	_ = x[VoteGranted-80]
-	_ = x[VoteRejected-81]
-	_ = x[UserCommand-82]
-	_ = x[kinds-83]
+	_ = x[ShutDown-77]
+	_ = x[RemovalUnknown-78]
+	_ = x[ElectionTimeout-79]
+	_ = x[Following-80]
+	_ = x[AwaitingHeartbeat-81]
+	_ = x[VoteGranted-82]
+	_ = x[VoteRejected-83]
+	_ = x[UserCommand-84]
+	_ = x[kinds-85]
 }
 
-const _Kind_name = "NothingNoLeaderPreVoteCampaignSplitVoteAlreadyVotedElectedLeadingSteppedDownCheckQuorumFailedLeaderWithoutQuorumSilentLeaderTwoLeadersNoQuorumWriteRequestedReplicatingCommitBlockedSlowDiskPriorTermEntryCommittedAppliedWriteAcknowledgedWriteTimedOutReadTimedOutRequestRejectedLogTruncatedLogMismatchEntryReplacedAwaitingLeaderProposalLostPartitionedHealedCrashedPowerLostStoppedRestartedRestartedEmptyAlreadyBootstrappedPeersUnreachableNotAMemberWALRepairedClusterIDMismatchPausedSnapshotSendingSnapshotInstalledLearnerAddedVoterAddedMemberRemovedAddRejectedRemoveRejectedLearnerNotReadyJointConsensusReadIndexPendingFreshReadLocalReadStaleReadConcurrentReadHistoricalReadReadCompactedWatchEventWatchCompactedCompactedRestoredLeaseExpiredLockExpiredLockAcquiredTwoLockHoldersDeadlockLockLostFencedClientPausedClientResumedNoSpaceDiskErrorLostWriteInvariantViolatedCompareFailedElectionTimeoutFollowingAwaitingHeartbeatVoteGrantedVoteRejectedUserCommandkinds"
+const _Kind_name = "NothingNoLeaderPreVoteCampaignSplitVoteAlreadyVotedElectedLeadingSteppedDownCheckQuorumFailedLeaderWithoutQuorumSilentLeaderTwoLeadersNoQuorumWriteRequestedReplicatingCommitBlockedSlowDiskPriorTermEntryCommittedAppliedWriteAcknowledgedWriteTimedOutReadTimedOutRequestRejectedLogTruncatedLogMismatchEntryReplacedAwaitingLeaderProposalLostPartitionedHealedCrashedPowerLostStoppedRestartedRestartedEmptyAlreadyBootstrappedPeersUnreachableNotAMemberWALRepairedClusterIDMismatchPausedSnapshotSendingSnapshotInstalledLearnerAddedVoterAddedMemberRemovedAddRejectedRemoveRejectedLearnerNotReadyJointConsensusReadIndexPendingFreshReadLocalReadStaleReadConcurrentReadHistoricalReadReadCompactedWatchEventWatchCompactedCompactedRestoredLeaseExpiredLockExpiredLockAcquiredTwoLockHoldersDeadlockLockLostFencedClientPausedClientResumedNoSpaceDiskErrorLostWriteInvariantViolatedCompareFailedShutDownRemovalUnknownElectionTimeoutFollowingAwaitingHeartbeatVoteGrantedVoteRejectedUserCommandkinds"
 
-var _Kind_index = [...]uint16{0, 7, 15, 22, 30, 39, 51, 58, 65, 76, 93, 112, 124, 134, 142, 156, 167, 180, 188, 202, 211, 218, 235, 248, 260, 275, 287, 298, 311, 325, 337, 348, 354, 361, 370, 377, 386, 400, 419, 435, 445, 456, 473, 479, 494, 511, 523, 533, 546, 557, 571, 586, 600, 616, 625, 634, 643, 657, 671, 684, 694, 708, 717, 725, 737, 748, 760, 774, 782, 790, 796, 808, 821, 828, 837, 846, 863, 876, 891, 900, 917, 928, 940, 951, 956}
+var _Kind_index = [...]uint16{0, 7, 15, 22, 30, 39, 51, 58, 65, 76, 93, 112, 124, 134, 142, 156, 167, 180, 188, 202, 211, 218, 235, 248, 260, 275, 287, 298, 311, 325, 337, 348, 354, 361, 370, 377, 386, 400, 419, 435, 445, 456, 473, 479, 494, 511, 523, 533, 546, 557, 571, 586, 600, 616, 625, 634, 643, 657, 671, 684, 694, 708, 717, 725, 737, 748, 760, 774, 782, 790, 796, 808, 821, 828, 837, 846, 863, 876, 884, 898, 913, 922, 939, 950, 962, 973, 978}
 
 func (i Kind) String() string {
-	if i < 0 || i > 83 {
+	if i < 0 || i > 85 {
 		return "Kind(" + strconv.FormatInt(int64(i), 10) + ")"
 	}
 	idx := uint64(i) - 0

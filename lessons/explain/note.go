@@ -42,6 +42,9 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 	case event.MemberStop:
 		r.note(e, Situation{Kind: MemberRemoved, Member: e.Member})
 	}
+	if e.Note.Code == event.ExitedCleanly {
+		r.note(e, Situation{Kind: ShutDown, Member: e.Note.Member})
+	}
 	if e.Lock != nil {
 		r.noteLock(s, e)
 	}

@@ -23,11 +23,11 @@ func (g *Connectivity) FsyncEnabled() bool {
 	return g.View.Config == nil || g.View.Config.On(config.RuleFsync)
 }
 
-// PoweredOn returns the members that a power loss can affect: those that are up, and those whose process crashed on a
+// PoweredOn returns the members that a power loss can affect: those that are up, and those whose process ended on a
 // machine that is still running.
 func PoweredOn(v *state.View) (ids []raft.ID) {
 	for _, m := range v.Members {
-		if m.Up || m.DownReason == state.DownCrashed {
+		if m.Up || m.DownReason == state.DownCrashed || m.DownReason == state.DownStopped {
 			ids = append(ids, m.ID)
 		}
 	}

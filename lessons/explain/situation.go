@@ -94,6 +94,8 @@ const (
 	LostWrite           // Value was acknowledged to Client, but no member has it or the leader Member lacks it
 	InvariantViolated   // the invariant in Violation was violated
 	CompareFailed       // a comparison on the key of Value failed in a transaction of Client
+	ShutDown            // Member exited cleanly after SIGTERM
+	RemovalUnknown      // Member does not know that the removal of Peer, the only other voter, was committed
 
 	// Kinds used mainly by Explain.
 	ElectionTimeout   // the election timer of Member expired

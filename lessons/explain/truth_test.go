@@ -213,7 +213,7 @@ func (s *harness) after(e *event.Event) error {
 }
 
 // paperRules are the rules of etcd that the Raft paper does not have.
-var paperRules = []string{"prevote", "checkquorum", "lost-election", "noop", "vote-lease"}
+var paperRules = []string{"prevote", "checkquorum", "lost-election", "noop", "timer-term", "vote-lease"}
 
 // generate returns the scenario for a seed.
 func generate(seed uint64) scenario {

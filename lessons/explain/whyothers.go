@@ -20,6 +20,7 @@ func (q *explainer) down() {
 	switch m.DownReason {
 	case state.DownCrashed:
 		q.a.Reason = Killed
+	case state.DownStopped: // the situation says it all
 	case state.DownPowerOff:
 		q.a.Reason = PoweredOff
 		if !q.g.FsyncEnabled() {

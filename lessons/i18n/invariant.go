@@ -37,6 +37,7 @@ func ViolationWithInvariant(l Lang, v *invariant.Violation) string {
 // downReasons covers the reasons for being down that are not errors.
 var downReasons = map[string]String{
 	state.DownCrashed:   Text("down.killed"),
+	state.DownStopped:   Text("down.stopped"),
 	state.DownPowerOff:  Text("down.power-cut"),
 	state.DownRestoring: Text("down.restoring"),
 }

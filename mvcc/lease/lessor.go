@@ -45,6 +45,9 @@ const (
 	defaultCheckpoint = 300
 )
 
+// SetMinTTL changes Config.MinTTL for the leases that are granted from now on.
+func (r *Lessor) SetMinTTL(seconds int64) { r.config.MinTTL = seconds }
+
 // MinTTL returns the shortest TTL that a cluster grants: 1.5 election timeouts in whole ticks, rounded up to seconds.
 func MinTTL(electionTicks int, tick, second Time) int64 {
 	return int64((Time(3*electionTicks/2)*tick + second - 1) / second)

@@ -137,7 +137,7 @@ func (t *repl) stillStopped(about topic) (away []raft.ID) {
 	var met []raft.ID
 	for _, x := range changes {
 		switch x.Kind {
-		case fault.Killed, fault.PowerLost, fault.Paused:
+		case fault.Killed, fault.Stopped, fault.PowerLost, fault.Paused:
 			met = append(met, x.Members...)
 		}
 	}

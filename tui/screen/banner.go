@@ -206,7 +206,7 @@ func hueOf(c *theme.Colors, kind explain.Kind) theme.Hue {
 	case explain.Replicating:
 		return c.WAL
 	case explain.Crashed, explain.PowerLost, explain.Stopped, explain.AlreadyBootstrapped, explain.PeersUnreachable,
-		explain.NotAMember,
+		explain.NotAMember, explain.ShutDown, explain.RemovalUnknown,
 		explain.SilentLeader, explain.DiskError, explain.LostWrite, explain.InvariantViolated, explain.NoQuorum,
 		explain.Partitioned, explain.LogTruncated, explain.NoSpace:
 		return c.Fault

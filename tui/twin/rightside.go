@@ -46,7 +46,7 @@ func (t *Twin) Handles(line string) bool {
 // AddRightCommand schedules c for the right side only, at the current position and before any right-only commands at
 // later positions. Follow executes it.
 func (t *Twin) AddRightCommand(c control.Command) {
-	(&command.Call{Command: &c}).Resolve(t.left.Config().Timing.Tick)
+	(&command.Call{Command: &c}).Resolve(t.left.Tick())
 	pos := t.left.Pos()
 	o := timedCommand{command: &c, after: pos, at: t.left.Now(), last: t.left.Event(pos), rightOnly: true}
 	i := slices.IndexFunc(t.rightOnly, func(o timedCommand) bool { return !t.due(&o) })

@@ -44,7 +44,7 @@ func (f *finder) changed(id raft.ID, how fault.Kind, at clock.Time) {
 		f.begins(id, Paused, at)
 	case fault.Resumed:
 		f.ends(id, Paused, at)
-	case fault.Killed, fault.PowerLost:
+	case fault.Killed, fault.Stopped, fault.PowerLost:
 		f.begins(id, Down, at)
 		f.works[id-1] = false
 	case fault.Started:

@@ -66,6 +66,8 @@ func (p *painter) downReason(m *state.MemberView) string {
 	switch m.DownReason {
 	case state.DownCrashed:
 		return p.in.T("view.cluster.down.crashed")
+	case state.DownStopped:
+		return p.in.T("view.cluster.down.stopped")
 	case state.DownPowerOff:
 		return p.in.T("view.cluster.down.power")
 	case state.DownRestoring:

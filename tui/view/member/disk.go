@@ -246,6 +246,8 @@ func downText(in *view.Input, m *state.MemberView, w *walState) string {
 	switch {
 	case m.Up:
 		return ""
+	case m.DownReason == state.DownStopped:
+		return in.T("view.member.down.stop")
 	case m.DownReason != state.DownPowerOff && m.DownReason != state.DownCrashed || m.Stopped == nil:
 		return i18n.DownReason(in.Lang, m.DownReason)
 	case m.DownReason == state.DownCrashed:

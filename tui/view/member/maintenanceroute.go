@@ -159,12 +159,16 @@ func (r *router) stopped() {
 	switch r.m.DownReason {
 	case state.DownPowerOff:
 		r.title = r.in.T("view.member.route.power")
+	case state.DownStopped:
+		r.title = r.in.T("view.member.route.stop")
 	case state.DownCrashed:
 		r.title = r.in.T("view.member.route.crash")
 	}
 	if r.m.Stopped != nil {
 		for _, name := range []string{"lost-log", "lost-index", "lost-buffer", "lost-watchers"} {
-			r.add(name, noPart, noPart, failed)
+			if name != "lost-buffer" || r.m.DownReason != state.DownStopped {
+				r.add(name, noPart, noPart, failed)
+			}
 		}
 		if r.m.DownReason == state.DownPowerOff {
 			r.add("lost-cache", noPart, noPart, failed)
