@@ -46,6 +46,7 @@ linters:
             - "!${config-path}/scopetest/*.go"
             - "!${config-path}/cluster/interop/**"
             - "!${config-path}/cluster/grpcserver/*.go"
+            - "!${config-path}/cluster/httpserver/*.go"
             - "!${config-path}/cluster/session/*.go"
             - "!${config-path}/mvcc/auth/memo.go"
             - "!${config-path}/lessons/course.go"
@@ -95,7 +96,7 @@ linters:
           files: ["${config-path}/cluster/client/*.go", "!$test"]
           deny: [*simulator, {pkg: etcdscope/cluster/server, desc: "clients reach servers only through messages"}]
         grpcserver:
-          files: ["${config-path}/cluster/grpcserver/*.go", "!$test"]
+          files: ["${config-path}/cluster/grpcserver/*.go", "${config-path}/cluster/httpserver/*.go", "!$test"]
           deny: [*simulator, {pkg: etcdscope/cluster/server, desc: "the gRPC server reaches members only through commands"}]
         invariant:
           files: ["${config-path}/cluster/invariant/*.go", "!$test"]
@@ -197,7 +198,7 @@ linters:
       # Animation runs in real time.
       - {path: "^tui/(window/)?[^/]*\\.go$", linters: [forbidigo], text: "time is virtual"}
       # External clients use the wall clock. Their tests run under synctest, where sleeping advances time.
-      - {path: "^(cluster/grpcserver|scopetest)/", linters: [forbidigo], text: "time is virtual"}
+      - {path: "^(cluster/grpcserver|cluster/httpserver|scopetest)/", linters: [forbidigo], text: "time is virtual"}
       - {path: "^cmd/", linters: [forbidigo], text: "time is virtual|the environment must not|only cmd prints"}
       - {path: "^tui/web/engine/", linters: [forbidigo], text: "the environment must not"} # runs the go command
       - {path: "^(cmd/etcdscope/cert|cluster/grpcserver/call).go$", linters: [forbidigo], text: "randomness must derive"} # secrets

@@ -16,7 +16,8 @@ import (
 // edge lists the packages outside cmd that may use goroutines, because they deal with the terminal, the wall clock,
 // the network or the build. Every other package, including any new one, belongs to the deterministic core.
 var edge = []string{
-	"tui", "tui/window", "tui/serving", "tui/web/engine", "tui/web/site", "cluster/grpcserver", "scopetest",
+	"tui", "tui/window", "tui/serving", "tui/web/engine", "tui/web/site", "cluster/grpcserver", "cluster/httpserver",
+	"scopetest",
 }
 
 func isCore(p *goPackage) bool {

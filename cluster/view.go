@@ -72,6 +72,9 @@ func (c *Cluster) Processes() []state.Process {
 	return all
 }
 
+// Metrics returns the counters of an existing member.
+func (c *Cluster) Metrics(id raft.ID) state.Metrics { return c.member(id).Metrics() }
+
 // Op returns a client operation, or nil if it is unknown or has been evicted.
 func (c *Cluster) Op(id api.OpID) *api.Op {
 	o, _ := c.clients.Op(id)

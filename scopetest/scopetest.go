@@ -24,6 +24,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/http"
 	"slices"
 	"sync"
 	"testing"
@@ -140,6 +141,16 @@ func (c *Cluster) Client(members ...string) *clientv3.Client {
 		c.t.Fatal(err)
 	}
 	c.t.Cleanup(func() { _ = client.Close() }) // the test may already have closed it
+	return client
+}
+
+// HTTPClient returns a client that can reach Endpoints, for the JSON gateway under /v3/ and for /version, /health,
+// /livez, /readyz and /metrics. Its connections are closed when the test ends.
+func (c *Cluster) HTTPClient() *http.Client {
+	client := &http.Client{Transport: &http.Transport{
+		DialContext: func(ctx context.Context, _, address string) (net.Conn, error) { return c.Dial(ctx, address) },
+	}}
+	c.t.Cleanup(client.CloseIdleConnections)
 	return client
 }
 

@@ -67,6 +67,7 @@ type PendingCall struct {
 	Waited        clock.Time
 	ConnectedFor  clock.Time // how long the client had been connected when it sent the request
 	Timeout       clock.Time // client's timeout, or 0 if it has none
+	RealTime      bool       // whether the client may have a timeout that it has not sent, which rules out slow motion
 }
 
 // IsPayload marks a Command as an event.Payload.

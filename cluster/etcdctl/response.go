@@ -12,8 +12,8 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// version is the etcd version that members report.
-const version = "3.7.3"
+// ServerVersion is the etcd version that members report.
+const ServerVersion = "3.7.3"
 
 // Response returns the etcd API response to a completed operation, or nil if etcdctl prints none for it.
 func Response(o *api.Op) proto.Message {
@@ -73,7 +73,7 @@ func Header(o *api.Op) *pb.ResponseHeader {
 
 func status(h *pb.ResponseHeader, s *api.Status) *pb.StatusResponse {
 	return &pb.StatusResponse{
-		Header: h, Version: version, StorageVersion: mvcc.StorageVersion, DowngradeInfo: &pb.DowngradeInfo{},
+		Header: h, Version: ServerVersion, StorageVersion: mvcc.StorageVersion, DowngradeInfo: &pb.DowngradeInfo{},
 		DbSize: s.Size, DbSizeInUse: s.SizeInUse, DbSizeQuota: s.Quota, Leader: uint64(s.Leader), IsLearner: s.Learner,
 		RaftTerm: uint64(s.Term), RaftIndex: uint64(s.Commit), RaftAppliedIndex: uint64(s.Applied), Errors: s.Errors,
 	}

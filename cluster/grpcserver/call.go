@@ -33,6 +33,7 @@ type call struct {
 	received    time.Time
 	connectedAt time.Time   // when the connection was opened
 	deadline    time.Time   // the client's deadline, or zero
+	realTime    bool        // see control.PendingCall.RealTime
 	gone        atomic.Bool // whether the caller has stopped waiting
 	op          api.OpID    // ID in the session, or 0 while queued; session goroutine only
 }
@@ -89,6 +90,7 @@ func (f *Server) prepare(ctx context.Context, rpc api.RPC, m proto.Message) (*ca
 	}
 	c := &call{command: made, received: time.Now(), connectedAt: from.accepted, before: from.open}
 	c.deadline, _ = ctx.Deadline()
+	c.realTime = needsRealTime(ctx)
 	return c, nil
 }
 
@@ -149,7 +151,7 @@ func (f *Server) PendingCalls() (out []control.PendingCall) {
 	for _, c := range calls {
 		w := control.PendingCall{
 			ClientAction: c.command.ClientAction, Waited: virtual(now.Sub(c.received)),
-			ConnectedFor: virtual(c.received.Sub(c.connectedAt)),
+			ConnectedFor: virtual(c.received.Sub(c.connectedAt)), RealTime: c.realTime,
 		}
 		if !c.deadline.IsZero() {
 			w.Timeout = max(1, virtual(c.deadline.Sub(c.received)))
@@ -157,7 +159,7 @@ func (f *Server) PendingCalls() (out []control.PendingCall) {
 		out = append(out, w)
 	}
 	for _, p := range *f.ports.Load() {
-		out = append(out, p.listener.awaitingPreface(now)...)
+		out = append(out, p.listener.heldConnections(now)...)
 	}
 	slices.SortFunc(out, func(a, b control.PendingCall) int { return a.RPC.ID - b.RPC.ID })
 	return out

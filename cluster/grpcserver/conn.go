@@ -2,8 +2,8 @@ package grpcserver
 
 import (
 	"context"
+	"crypto/tls"
 	"net"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,7 +19,9 @@ type listener struct {
 	net.Listener
 	port       *port
 	maxMessage int                           // maximum message size in bytes
-	thaw       atomic.Pointer[chan struct{}] // closed when the member resumes; nil unless it is paused
+	thaw       atomic.Pointer[chan struct{}] // closed when the member responds again; nil while it does
+	tls        *tls.Config                   // nil without TLS
+	grpc, http *backlog
 
 	mu     sync.Mutex
 	conns  map[*conn]bool
@@ -27,11 +29,14 @@ type listener struct {
 }
 
 func newListener(inner net.Listener, p *port, maxMessage int) *listener {
-	return &listener{Listener: inner, port: p, maxMessage: maxMessage, conns: map[*conn]bool{}}
+	return &listener{
+		Listener: inner, port: p, maxMessage: maxMessage, tls: withProtocols(p.owner.options.TLS),
+		grpc: newBacklog(inner.Addr()), http: newBacklog(inner.Addr()), conns: map[*conn]bool{},
+	}
 }
 
-// Accept returns the next connection. It closes connections that exceed the limit.
-func (l *listener) Accept() (net.Conn, error) {
+// accept returns the next connection. It closes connections that exceed the limit.
+func (l *listener) accept() (*conn, error) {
 	for {
 		inner, err := l.Listener.Accept()
 		if err != nil {
@@ -57,20 +62,17 @@ func (l *listener) keep(inner net.Conn) *conn {
 		return nil
 	}
 	c := &conn{Conn: inner, listener: l, client: client, closed: make(chan struct{}), accepted: time.Now()}
-	if l.thaw.Load() != nil {
-		c.rpc = l.port.owner.nextRPC()
-	}
 	l.conns[c] = true
 	return c
 }
 
-// freeze blocks or unblocks writes on all connections of the listener. This models a paused process, which sends
-// nothing while the kernel still accepts connections and data for it.
-func (l *listener) freeze(paused bool) {
+// freeze blocks or unblocks writes on all connections of the listener. This models a process that is paused or not ready
+// to serve clients, which sends nothing while the kernel still accepts connections and data for it.
+func (l *listener) freeze(silent bool) {
 	switch thaw := l.thaw.Load(); {
-	case paused && thaw == nil:
+	case silent && thaw == nil:
 		l.thaw.Store(new(make(chan struct{})))
-	case !paused && thaw != nil:
+	case !silent && thaw != nil:
 		l.thaw.Store(nil)
 		close(*thaw)
 	}
@@ -83,6 +85,8 @@ func (l *listener) closeAll() {
 	conns := l.conns
 	l.conns, l.broken = nil, true
 	l.mu.Unlock()
+	l.grpc.shut()
+	l.http.shut()
 	for c := range conns {
 		l.port.owner.callers.cut()
 		_ = c.Close()
@@ -103,48 +107,34 @@ type conn struct {
 	client int
 	closed chan struct{}
 	once   sync.Once
-	// rpc identifies the connection in the list of pending calls until the HTTP/2 preface is sent.
+	// rpc identifies the connection in the list of pending calls while it is held.
 	rpc      api.RPC
 	accepted time.Time
 
-	prefaceSent atomic.Bool
-	preface     chan struct{} // closed once a delayed preface is sent; nil if it was not delayed
+	held   atomic.Bool // whether the connection is waiting in hold; rpc is set first
+	isHTTP bool        // set before the connection is passed to a server
 }
 
-// Write blocks while the member is paused. Reads continue, so that requests wait visibly in the simulation. gRPC does
-// not read until it has written its HTTP/2 preface, so a delayed preface is written in the background; otherwise a
-// disconnect would go unnoticed.
+// Write blocks while the member is paused. Reads continue, so that requests wait visibly in the simulation.
 func (c *conn) Write(b []byte) (int, error) {
-	switch {
-	case c.preface != nil:
-		<-c.preface
-	case c.thaw.Load() != nil && !c.prefaceSent.Load():
-		later := slices.Clone(b)
-		c.preface = make(chan struct{})
-		c.port.owner.busy.Go(func() {
-			defer close(c.preface)
-			_, _ = c.send(later) // the next write reports the error
-		})
-		return len(b), nil
-	}
-	return c.send(b)
-}
-
-func (c *conn) send(b []byte) (int, error) {
 	c.wait()
-	c.prefaceSent.Store(true)
+	if c.isHTTP {
+		if err := c.SetWriteDeadline(time.Now().Add(httpWriteTimeout)); err != nil {
+			return 0, err
+		}
+	}
 	return c.Conn.Write(b)
 }
 
-// awaitingPreface returns the connections that are waiting for a paused member's HTTP/2 preface.
-func (l *listener) awaitingPreface(now time.Time) (out []control.PendingCall) {
+// heldConnections returns the new connections that are waiting for the member to respond.
+func (l *listener) heldConnections(now time.Time) (out []control.PendingCall) {
 	if l == nil || l.thaw.Load() == nil {
 		return nil
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for c := range l.conns {
-		if !c.prefaceSent.Load() {
+		if c.held.Load() {
 			by := api.Caller{Via: l.port.id, Client: c.client, RPC: c.rpc}
 			out = append(out, control.PendingCall{
 				ClientAction: &control.ClientAction{Caller: by}, Waited: virtual(now.Sub(c.accepted)),

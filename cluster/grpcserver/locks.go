@@ -15,7 +15,7 @@ import (
 // registerLocks registers the Lock and Election services. Both maintain a queue of keys under a prefix, in which the
 // oldest key wins. Like etcd's server, this package implements them with ordinary KV requests, so each step is visible.
 
-func (f *Server) registerLocks(server *grpc.Server) {
+func (f *Server) registerLocks(server grpc.ServiceRegistrar) {
 	server.RegisterService(&grpc.ServiceDesc{ServiceName: "v3lockpb.Lock", Methods: []grpc.MethodDesc{
 		unary("Lock", lockMessage("LockRequest"), withUnknownCode(f.lock)),
 		unary("Unlock", lockMessage("UnlockRequest"), withUnknownCode(f.unlock)),

@@ -1,6 +1,7 @@
 package grpcserver
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"net"
@@ -9,10 +10,10 @@ import (
 	"time"
 
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/keepalive"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/httpserver"
 	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
@@ -48,7 +49,8 @@ func portNumber(first, member int) int {
 	return 22379 + member
 }
 
-// port is a member's client port. It is closed while the member is down and unresponsive while it is paused.
+// port is a member's client port. It is closed while the member is down, and unresponsive while the member is paused or
+// has not joined the cluster yet.
 type port struct {
 	owner *Server
 	id    raft.ID
@@ -72,19 +74,23 @@ func (p *port) sync(now state.Process) error {
 	if now.Up && p.listener == nil && (p.failed.IsZero() || time.Since(p.failed) >= listenRetry) {
 		known := !p.failed.IsZero()
 		p.failed, p.incarnation = time.Time{}, now.Incarnation
-		if err := p.open(); err != nil {
+		if err := p.open(now); err != nil {
 			if p.failed = time.Now(); !known {
 				return fmt.Errorf("%s: %w", api.MemberName(p.id), err)
 			}
 		}
 	}
 	if p.listener != nil {
-		p.listener.freeze(now.Paused)
+		p.listener.freeze(isSilent(now))
 	}
 	return nil
 }
 
-func (p *port) open() error {
+// isSilent reports whether a running member leaves its clients waiting. etcd binds its client port at once, but accepts
+// connections only when it has joined the cluster (server/embed/serve.go).
+func isSilent(p state.Process) bool { return p.Paused || !p.Serving }
+
+func (p *port) open(now state.Process) error {
 	f := p.owner
 	inner, err := f.options.Listen(p.id)
 	if err != nil {
@@ -93,9 +99,20 @@ func (p *port) open() error {
 	p.addr.Store(new(inner.Addr()))
 	maxMessage := f.s.View().Config.Flags.MaxMessage()
 	l, server := newListener(inner, p, maxMessage), grpc.NewServer(f.serverOptions(maxMessage)...)
-	f.register(server)
+	services := httpserver.NewServices(server, maxMessage)
+	f.register(services)
+	web, err := httpserver.New(httpserver.Config{
+		Member: p, Services: services, Routes: lockRoutes(), Budget: f.httpBudget, Peer: peerOf,
+	})
+	if err != nil {
+		return errors.Join(err, inner.Close())
+	}
+	l.freeze(isSilent(now))
 	p.listener, p.server = l, server
-	f.busy.Go(func() { _ = server.Serve(l) }) // returns when the port is closed
+	// All three return when the port is closed.
+	f.busy.Go(l.serve)
+	f.busy.Go(func() { _ = server.Serve(l.grpc) })
+	f.busy.Go(func() { web.Serve(l.http) })
 	return nil
 }
 
@@ -105,10 +122,10 @@ func (f *Server) serverOptions(maxMessage int) []grpc.ServerOption {
 		grpc.MaxRecvMsgSize(maxMessage), grpc.MaxSendMsgSize(math.MaxInt32), grpc.WaitForHandlers(true),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}),
 		grpc.KeepaliveParams(keepalive.ServerParameters{Time: 2 * time.Hour, Timeout: 20 * time.Second}),
-		grpc.ConnectionTimeout(20 * time.Second),
+		grpc.ConnectionTimeout(handshakeTimeout),
 	}
 	if f.options.TLS != nil {
-		options = append(options, grpc.Creds(credentials.NewTLS(f.options.TLS)))
+		options = append(options, grpc.Creds(afterHandshake()))
 	}
 	return options
 }

@@ -11,6 +11,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/httpserver"
 	"etcdscope/cluster/session"
 	"etcdscope/cluster/state"
 	"etcdscope/raft"
@@ -38,6 +39,8 @@ type Server struct {
 	ended   <-chan struct{} // closed once Run has stopped executing tasks
 	end     func()
 
+	httpBudget *httpserver.Budget
+
 	ports   atomic.Pointer[[]*port] // indexed by member ID minus 1; handlers read the addresses
 	s       *session.Session
 	pending map[api.OpID]*call // calls that await a response from the session
@@ -52,6 +55,7 @@ func New(s *session.Session, o Options) (*Server, error) {
 		return nil, err
 	}
 	f := &Server{options: o, tokens: tokens, pending: map[api.OpID]*call{}, tasks: make(chan func())}
+	f.httpBudget = httpserver.NewBudget()
 	life, end := context.WithCancel(context.Background())
 	f.ended, f.end = life.Done(), end
 	f.queue.ready, f.queue.wake = make(chan struct{}, 1), o.Wake

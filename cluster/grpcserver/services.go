@@ -17,7 +17,7 @@ import (
 )
 
 // register registers etcd's services with server. All unary methods of rpc.proto share one handler.
-func (f *Server) register(server *grpc.Server) {
+func (f *Server) register(server grpc.ServiceRegistrar) {
 	streams := map[protoreflect.Name]func(grpc.ServerStream) error{
 		"Watch": f.watch, "LeaseKeepAlive": f.keepAlive, "Snapshot": f.snapshot, "RangeStream": f.rangeStream,
 	}

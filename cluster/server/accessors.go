@@ -29,7 +29,7 @@ func (s *Server) StartedAt() clock.Time { return s.startedAt }
 
 // Process returns the state of the process as an external client would find it.
 func (s *Server) Process() state.Process {
-	p := state.Process{Up: s.up, Paused: s.paused, Incarnation: s.incarnation}
+	p := state.Process{Up: s.up, Paused: s.paused, Serving: s.Serving(), Incarnation: s.incarnation}
 	if s.up {
 		p.Header, p.Revision = s.Header(), s.state.kv.Revision()
 	}

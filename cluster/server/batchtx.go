@@ -59,6 +59,7 @@ func (b *batchTx) startCommit(e *event.Event) bool {
 		return false
 	}
 	b.lock.committing, b.forced = true, false
+	b.metrics.commitStart = b.now()
 	e.Payload = event.Count(b.state.kv.Pending())
 	b.after(b.dir.fsyncTime(mvcc.DeviceFile), event.Task{Kind: event.BatchDone, Cause: e.ID})
 	return true
@@ -92,5 +93,6 @@ func (b *batchTx) finishCommit(e *event.Event) (unlocked bool) {
 		return false
 	}
 	b.lock.committing = false
+	b.metrics.BackendCommit.Observe(b.now() - b.metrics.commitStart)
 	return true
 }

@@ -34,7 +34,7 @@ var unhashed = map[string]string{
 	"recovery": forObservers, "dir.stopped": forObservers, "dir.tornWrite": forObservers,
 	"storage.repaired": forObservers, "state.lastRead": forObservers, "transport.heartbeats": forObservers,
 	"raft.timerReset": forObservers, "raft.syncDoneAt": forObservers, "raft.ready.cause": forObservers,
-	"applyLoop.commitEvent": forObservers, "reads.round.leader": forObservers,
+	"applyLoop.commitEvent": forObservers, "reads.round.leader": forObservers, "metrics": forObservers,
 
 	"raft.nextTick": inQueue, "batch.scheduled": inQueue, "watches.syncScheduled": inQueue,
 	"compactor.scheduled": inQueue, "autoCompact.nextRun": inQueue, "checker.nextRun": inQueue,

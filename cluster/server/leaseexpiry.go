@@ -169,6 +169,7 @@ func (x *leaseExpirer) revokeExpired(e *event.Event) bool {
 		r := &pb.InternalRaftRequest{LeaseRevoke: &pb.LeaseRevokeRequest{ID: int64(id)}}
 		if x.proposer.proposeInternalAs(r, x.state.rootUser()) != 0 {
 			x.revoking, e.Leases = append(x.revoking, id), append(e.Leases, id)
+			x.metrics.LeasesExpired++
 		}
 	}
 	e.Payload = event.Count(len(e.Leases))

@@ -101,7 +101,7 @@ func (r *raftNode) startFsync(e *event.Event) {
 }
 
 func (r *raftNode) syncWAL(e *event.Event) {
-	r.syncPoint = r.storage.beginSync()
+	r.syncPoint, r.metrics.fsyncStart = r.storage.beginSync(), r.now()
 	r.afterFsync(r.storage.tail(), event.Task{Kind: event.FsyncDone, Cause: e.ID, Op: e.Op})
 }
 
@@ -116,6 +116,7 @@ func (r *raftNode) afterFsync(file string, task event.Task) {
 // this is disabled, the fsync is retried instead, and the retry appears to succeed because the kernel has marked the
 // unwritten pages as clean.
 func (r *raftNode) finishFsync(e *event.Event) error {
+	r.metrics.WALFsync.Observe(r.now() - r.metrics.fsyncStart)
 	if err := r.storage.completeSync(r.syncPoint); err != nil {
 		if r.ruleOn(config.StopOnFsyncError) {
 			return walError(err)

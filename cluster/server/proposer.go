@@ -93,6 +93,7 @@ func (p *proposer) propose(prop proposal, e *event.Event) {
 		err = p.raft.propose(prop.data)
 	}
 	if err != nil {
+		p.metrics.ProposalsFailed++
 		p.reject(prop.Request, apierr.Message(err), e)
 		return
 	}
@@ -244,8 +245,10 @@ func hasOp(op api.OpID) func(proposal) bool {
 func (p *proposer) len() int { return len(p.inflight) + len(p.awaitingLeader) }
 
 func (p *proposer) cancel(op api.OpID) {
+	before := p.len()
 	p.inflight = slices.DeleteFunc(p.inflight, hasOp(op))
 	p.awaitingLeader = slices.DeleteFunc(p.awaitingLeader, hasOp(op))
+	p.metrics.ProposalsFailed += int64(before - p.len())
 }
 
 func (p *proposer) resetConnections(cause uint64) {

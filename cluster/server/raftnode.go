@@ -176,6 +176,7 @@ func (r *raftNode) reportDelivery(msg *transport.Message, arrived bool, e *event
 		}
 	} else {
 		r.node.ReportUnreachable(msg.To)
+		r.metrics.PeerSendFailures[msg.To-1]++
 		e.Note.Code = event.Unreachable
 	}
 	r.processReady(e)
@@ -208,6 +209,9 @@ func (r *raftNode) updateLead(e *event.Event) {
 	previous := r.lead
 	if r.lead = r.node.Lead(); r.lead == previous {
 		return
+	}
+	if r.lead != raft.None {
+		r.metrics.LeaderChanges++
 	}
 	if r.isLeader() {
 		r.electedAt = r.now()

@@ -166,6 +166,7 @@ func (l *readLoop) endRound() (reads []*api.Request) {
 
 // failRound fails the reads of the current round with an error message, and starts the next round.
 func (l *readLoop) failRound(msg string, e *event.Event) {
+	l.metrics.ReadIndexFailed++
 	for _, req := range l.endRound() {
 		l.respond(req, &api.Response{Err: msg}, e)
 	}

@@ -110,7 +110,7 @@ func (s *Server) connect() {
 
 // resetProcess discards all in-memory state.
 func (s *Server) resetProcess() {
-	s.process, s.requestSeq = process{}, 0
+	s.process, s.requestSeq, s.metrics = process{}, 0, metrics{}
 	s.connect()
 }
 

@@ -13,6 +13,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/state"
+	"etcdscope/raft"
 )
 
 // externalState tracks external clients, such as etcdctl. Their requests enter the history as commands.
@@ -75,6 +76,9 @@ func (s *Session) NextEventTime() (clock.Time, bool) {
 
 // Processes returns the state of each member's process as seen from its client port.
 func (s *Session) Processes() []state.Process { return s.live.Processes() }
+
+// Metrics returns the counters of an existing member, for its /metrics endpoint.
+func (s *Session) Metrics(id raft.ID) state.Metrics { return s.live.Metrics(id) }
 
 // ExternalHistoryIntact reports whether the current branch contains all requests and responses that external clients
 // have observed. After a rewrite of history has removed any of them, it returns false once, and the caller must then

@@ -14,6 +14,7 @@ import (
 // headers.
 type Process struct {
 	Up, Paused  bool
+	Serving     bool               // whether the member has joined the cluster and accepts connections
 	Incarnation uint32             // changes on restart, which closes all connections
 	Header      api.ResponseHeader // header that a response would have now
 	Revision    int64              // revision for that header

@@ -42,10 +42,10 @@ func (a *app) serveCommand() *cobra.Command {
 	w, l, fast := &setup{app: a}, &listenFlags{}, false
 	c := &cobra.Command{
 		Use:   "serve [FILE]",
-		Short: "Serve the etcd gRPC API",
-		Long: "Start a sandbox in which each member serves the etcd gRPC API on its own port. Connect etcdctl\n" +
-			"or your own client, watch its requests and inject faults. FILE is a saved session or scenario\n" +
-			"to start from. Without a terminal, serve runs until it is interrupted.\n\n" +
+		Short: "Serve the etcd API over gRPC and HTTP",
+		Long: "Start a sandbox in which each member serves etcd's gRPC and HTTP APIs on its own port. Connect\n" +
+			"etcdctl, curl or your own client, watch its requests and inject faults. FILE is a saved session\n" +
+			"or scenario to start from. Without a terminal, serve runs until it is interrupted.\n\n" +
 			"All data is kept in memory, with a quota of 64 MiB, and is lost on exit unless you save it.",
 		Example: "etcdscope serve\netcdscope serve --nodes 5 --port 4000\netcdscope serve --fast --plain\n" +
 			"etcdscope serve --listen 0.0.0.0 --tls certs",

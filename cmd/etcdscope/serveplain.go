@@ -23,7 +23,7 @@ func (a *app) plainServe(s *session.Session, o tui.Options) error {
 	}
 	defer ports.Close()
 	l := &live{Server: ports.(*grpcserver.Server), s: s, typed: make(chan []byte)}
-	go l.listen(a.in)
+	go l.listen(foregroundOnly(a.in))
 	p := a.plainOptions(o)
 	p.Session, p.Twin, p.Live = s, o.Twin, l
 	p.Welcome = serving.Welcome(o.Lang, ports.Endpoints(), o.ServerConfig)

@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/control"
 	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 )
 
 // A person who types an etcdctl command wants to watch the request, and etcdctl waits five seconds. A long-lived or
@@ -55,7 +56,7 @@ func (p *pace) observe(waiting []control.PendingCall, now time.Time) {
 // worthSeeing reports whether w is eligible for slow motion. Background requests, such as keep-alives, and requests
 // with short timeouts are not.
 func worthSeeing(w control.PendingCall) bool {
-	if w.Body == nil || w.Timeout != 0 && w.Timeout < minTimeout {
+	if w.Body == nil || w.RealTime || w.Timeout != 0 && w.Timeout < minTimeout {
 		return false
 	}
 	t := api.TraitsOf(w.Body)
@@ -81,13 +82,41 @@ func (d *Listeners) needsRealTime() bool {
 	})
 }
 
+// hasStableLeader reports whether a leader has committed an entry of its term and can exchange messages with a quorum
+// of its followers. Otherwise an election is in progress or about to begin. Slowing it for display would lengthen the
+// outage that external clients see, because their timeouts follow the wall clock.
+func hasStableLeader(v *state.View) bool {
+	lead := v.Leader()
+	if lead == nil || lead.Paused {
+		return false
+	}
+	if e, ok := lead.Raft.Entry(lead.Raft.Commit); ok && e.Term != lead.Raft.Term {
+		return false
+	}
+	voters, following := v.Voters(), 0
+	for _, id := range voters {
+		m := v.Member(uint64(id))
+		if m == nil || !m.Up || m.Paused || m.Raft.Lead != lead.ID {
+			continue
+		}
+		if id == lead.ID || !v.Links.At(lead.ID, id).Cut && !v.Links.At(id, lead.ID).Cut {
+			following++
+		}
+	}
+	return following > len(voters)/2
+}
+
 // Rate returns the microseconds of virtual time that should pass per second. paced returns the rate that suits the
 // current situation, or 0. speed is the user's speed factor.
 func (d *Listeners) Rate(paced func() float64, speed float64) float64 {
 	if d.needsRealTime() || d.finishing() {
 		return RealTime
 	}
-	t := &d.s.View().Config.Timing
+	v := d.s.View()
+	if d.Connected() && d.s.Pos() == d.s.End() && !hasStableLeader(v) {
+		return RealTime * min(speed, 1)
+	}
+	t := &v.Config.Timing
 	rate := paced()
 	if rate == 0 || rate > 3*float64(t.LinkMax) { // only waiting for a timer
 		rate = RealTime

@@ -3,12 +3,16 @@ package engine
 import (
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"testing"
 )
 
-// TestWithoutGRPC checks that the browser build excludes gRPC, which it cannot use and which would be a quarter of the
-// download.
+var isServerCode = regexp.MustCompile(
+	`^google.golang.org/grpc|/grpc-gateway/|/etcdserverpb/gw$|/prometheus/|/cluster/(grpc|http)server$|^net/http$`)
+
+// TestWithoutGRPC checks that the browser build excludes gRPC and the HTTP API, which it cannot use and which would be
+// more than a quarter of the download.
 func TestWithoutGRPC(t *testing.T) {
 	root, err := goCommand(".", "list", "-m", "-f", "{{.Dir}}")
 	if err != nil {
@@ -29,7 +33,7 @@ func TestWithoutGRPC(t *testing.T) {
 		t.Errorf("only %d packages: go list did not list the program", len(packages))
 	}
 	for _, p := range packages {
-		if strings.HasPrefix(p, "google.golang.org/grpc") {
+		if isServerCode.MatchString(p) {
 			t.Errorf("the program for browsers imports %s", p)
 		}
 	}
