@@ -219,7 +219,6 @@ var evidenceFor = [kinds]func(*explainer){
 	Partitioned:         (*explainer).sides,
 	Healed:              (*explainer).sides,
 	Crashed:             (*explainer).down,
-	RemovalUnknown:      (*explainer).noLeader,
 	ShutDown:            (*explainer).down,
 	PowerLost:           (*explainer).down,
 	Stopped:             (*explainer).down,
