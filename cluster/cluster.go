@@ -39,6 +39,10 @@ type Cluster struct {
 	faults       fault.List                  // faults active after the last command; generic faults are stored only here
 	externalURLs [config.MaxNodes + 1]string // peer URLs with which external clients added members
 
+	generators [numSlots]generatorState
+	generating GeneratorSlot // slot of the latest generated command
+	activity   activityRecorder
+
 	dropped, duplicated, delivered uint64
 
 	traceArena  []raft.TraceEvent    // append-only backing store for Event.Trace
@@ -88,6 +92,7 @@ func (c *Cluster) Step(e *event.Event) bool {
 			return false
 		}
 		c.now = max(c.now, it.At) // work deferred by a pause may be overdue
+		c.closeSamples()
 		c.begin(e, &it.Value)
 		happened := c.dispatch(&it.Value, e)
 		if c.checkFatal(e) || happened {
@@ -115,6 +120,10 @@ func (c *Cluster) begin(e *event.Event, it *event.ScheduledEvent) {
 // finish classifies e and appends it to the history.
 func (c *Cluster) finish(e *event.Event) {
 	e.Level, e.Milestone = e.ComputeLevel(), c.isMilestone(e)
+	if c.isBackgroundLoad(e) {
+		e.Level, e.Milestone = min(e.Level, event.LevelProtocol), false
+	}
+	c.recordActivity(e)
 	for _, m := range c.members {
 		e.Roles = e.Roles.With(m.ID(), m.Role())
 	}
@@ -132,6 +141,8 @@ func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 		return false
 	}
 	switch it.Kind {
+	case event.UserCommand:
+		return c.generate(it, e)
 	case event.Deliver:
 		return c.deliver(it, e)
 	case event.ClientRequest:
@@ -212,7 +223,7 @@ func (c *Cluster) blockedByPause(it *event.ScheduledEvent) bool {
 		return true
 	}
 	switch it.Kind {
-	case event.Deliver, event.ClientResponse, event.ClientTimeout, event.KeepAliveDue:
+	case event.Deliver, event.ClientResponse, event.ClientTimeout, event.KeepAliveDue, event.UserCommand:
 		return false
 	}
 	return c.member(it.Member).ShouldDefer(&it.Task)
@@ -246,6 +257,8 @@ func (c *Cluster) stale(it *event.ScheduledEvent) bool {
 	switch it.Kind {
 	case event.Deliver:
 		return false
+	case event.UserCommand:
+		return c.generatorStale(it)
 	case event.ClientRequest, event.ClientResponse, event.ClientTimeout, event.KeepAliveDue:
 		return c.opFinished(it.Op)
 	case event.RequestTimeout:
@@ -268,6 +281,7 @@ func (c *Cluster) Clone() (*Cluster, error) {
 	d.held = slices.Clone(c.held)
 	d.terms.Runs = slices.Clone(c.terms.Runs)
 	d.milestones.campaigns = slices.Clone(c.milestones.campaigns)
+	d.activity.Samples = slices.Clip(c.activity.Samples)
 	d.traceArena, d.sentArena = nil, nil
 	d.clients = c.clients.Clone(clientEnv{&d})
 	d.members = make([]*server.Server, len(c.members))

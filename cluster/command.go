@@ -23,7 +23,9 @@ func (c *Cluster) Do(cmd control.Command, e *event.Event) error {
 	if cmd.ClientAction != nil && cmd.ClientAction.External() {
 		c.useServedQuota()
 	}
+	c.closeSamples()
 	kept := cmd
+	kept.Generated = false // a generated command that is issued again is an input
 	*e = event.Event{ID: c.events + 1, At: c.now, Kind: event.UserCommand, Payload: &kept}
 	c.execute(&kept, e)
 	c.checkFatal(e)

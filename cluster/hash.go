@@ -34,6 +34,7 @@ func (c *Cluster) StateHash() uint64 {
 	}
 	c.clients.HashInto(&h)
 	c.hashFaults(&h)
+	c.hashGenerators(&h)
 	h.Uint(c.dropped ^ c.duplicated<<20 ^ c.delivered<<40)
 	return uint64(h)
 }

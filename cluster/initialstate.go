@@ -49,6 +49,7 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 	c.config, c.origin = &next, &server.Origin{InitialState: &begin, EventID: e.ID}
 	c.clients = c.clients.NewEmpty(c.config)
 	c.queue, c.held, c.faults = clock.Queue[event.ScheduledEvent]{}, nil, nil
+	c.generators, c.activity = [numSlots]generatorState{}, activityRecorder{}
 	c.proposals, c.terms, c.milestones, c.view = proposalRing{}, state.CommittedTerms{}, milestoneState{}, nil
 	if err := c.bootstrap(e.ID); err != nil {
 		e.Err = err.Error()

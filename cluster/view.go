@@ -41,6 +41,7 @@ func (c *Cluster) PartialView() *state.View {
 	v := &state.View{
 		Event: c.events, At: c.now, Config: c.config, ClusterID: c.origin.ClusterID(c.config.Seed), Links: c.net.View(),
 		Dropped: c.dropped, Duplicated: c.duplicated, Delivered: c.delivered, Terms: c.terms, Injected: c.faults,
+		Workload: c.running(WorkloadSlot), Chaos: c.running(ChaosSlot), Activity: c.activity.Activity,
 	}
 	if c.origin != nil {
 		v.RestoreEvent = c.origin.EventID

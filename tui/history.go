@@ -7,7 +7,6 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/control"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
@@ -44,7 +43,7 @@ type issued struct {
 // issuedSince returns the user's commands after the event with the given ID, excluding those of external clients.
 func issuedSince(s *session.Session, id uint64) (batch []issued) {
 	for id++; id <= s.Pos(); id++ {
-		if e := s.Event(id); e != nil && e.Command() != nil && !e.Command().External() {
+		if e := s.Event(id); e != nil && e.IsInput() && !e.Command().External() {
 			batch = append(batch, issued{id, e.Command()})
 		}
 	}
@@ -183,7 +182,7 @@ func (h *history) recorded(file string, err error) {
 func clipStart(s *session.Session) uint64 {
 	tick := s.Config().Timing.Tick
 	for id := s.Pos(); id > s.Oldest()+1; id-- {
-		if e := s.Event(id); e.Kind == event.UserCommand && e.At+tick < s.Now() {
+		if e := s.Event(id); e.IsInput() && e.At+tick < s.Now() {
 			for id > s.Oldest()+1 && s.Event(id).At+tick > e.At {
 				id--
 			}

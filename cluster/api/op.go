@@ -97,9 +97,11 @@ func (o *Op) ReadsHistorical() bool {
 	return ok && g.readsOneValue() && o.State == OpDone && g.Options.Rev > 0 && g.Options.Rev < o.Rev
 }
 
-// Evictable reports whether o may be discarded: it has ended, has no tag and is not an active contender.
+// Evictable reports whether o may be discarded: it has ended, has no tag that a user gave it, and is not an active
+// contender.
 func (o *Op) Evictable() bool {
-	return o.State != OpPending && o.Caller.Tag == "" && (o.Contender == nil || !o.Contender.Active())
+	return o.State != OpPending && (o.Caller.Tag == "" || o.Caller.Generated) &&
+		(o.Contender == nil || !o.Contender.Active())
 }
 
 // Cancellable reports whether o is a pending watch, observer or keep-alive, which runs until its client cancels it.

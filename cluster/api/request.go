@@ -29,6 +29,7 @@ type Caller struct {
 	User, Password string  // credentials; an empty password means the one used last
 	WriteOut       string  // etcdctl output format: simple, json, table or fields
 	Hex            bool    // whether to print keys and values in hexadecimal
+	Generated      bool    // whether a workload sends the request
 
 	RPC           RPC    // gRPC call of an external client
 	Token         string // auth token sent by the external client

@@ -62,7 +62,10 @@ func (c *Clients) startContender(o *api.Op, e *event.Event) {
 // sendStep sends the request for one step of a lock, election or observe operation.
 func (c *Clients) sendStep(of api.OpID, r api.LockStep, body api.Body, e *event.Event) api.OpID {
 	o, i := c.Op(of)
-	by := &api.Caller{Client: o.Client(), Via: o.Caller.Via, User: o.Caller.User, Password: o.Caller.Password}
+	by := &api.Caller{
+		Client: o.Client(), Via: o.Caller.Via, User: o.Caller.User, Password: o.Caller.Password,
+		Generated: o.Caller.Generated,
+	}
 	c.updateContender(i, func(l *api.Contender) { l.Requests++ })
 	return c.request(&api.Op{Request: api.Request{Caller: by, Body: body}, Parent: of, Step: r}, e.ID)
 }

@@ -58,6 +58,11 @@ func ParseRecorded(memory *budget.Account, line string) (*Call, error) {
 }
 
 func parse(memory *budget.Account, line string, nodes int, leader uint64) (*Call, error) {
+	return parseWith(specs, memory, line, nodes, leader)
+}
+
+// parseWith is like parse, but takes the registry as an argument to avoid an initialization cycle.
+func parseWith(table []*Spec, memory *budget.Account, line string, nodes int, leader uint64) (*Call, error) {
 	lex, lexErr := shellwords.New(line)
 	if lexErr != nil {
 		return nil, lexErr
@@ -65,7 +70,7 @@ func parse(memory *budget.Account, line string, nodes int, leader uint64) (*Call
 	if lex.AtEnd() {
 		return nil, nil
 	}
-	p := &lineParser{line: line, lex: lex, nodes: max(nodes, 0), leader: raft.ID(leader), table: specs}
+	p := &lineParser{line: line, lex: lex, nodes: max(nodes, 0), leader: raft.ID(leader), table: table}
 	p.nested, p.memory = (*lineParser).call, memory
 	call := p.call()
 	if p.err != nil {

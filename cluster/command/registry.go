@@ -15,6 +15,7 @@ const memberList = "MEMBER..."
 var specs = slices.Concat(
 	group("time", timeSpecs), group("nodes", slices.Concat(nodeSpecs, diskSpecs, genericFaultSpecs(fault.OnMember))),
 	group("network", slices.Concat(networkSpecs, genericFaultSpecs(fault.OnLink))),
+	group("lab", []*Spec{chaosSpec, repairSpec, workloadSpec}),
 	group("timers", timerSpecs), group("clients", slices.Concat(clientSpecs, leaseSpecs, []*Spec{txnSpec}, lockSpecs)),
 	group("admin", slices.Concat(authSpecs, memberSpecs, snapshotSpecs, maintenanceSpecs)),
 	group("session", slices.Concat(sessionSpecs, sceneSpecs)), group("audience", cueSpecs),

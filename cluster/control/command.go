@@ -18,6 +18,9 @@ type Command struct {
 	ClientAction *ClientAction
 	Text         string     // canonical command line, as stored in a session's journal
 	At           clock.Time // time at which to execute it; an earlier time, including 0, means now
+	// Generated is set if a workload or chaos issued the command. Such a command is not an input of the run: it follows
+	// from the command that started its generator, and is neither journaled nor undone by itself.
+	Generated bool
 }
 
 // ClusterAction is an action on the cluster itself, such as a fault. Implementations must be immutable, because

@@ -27,6 +27,8 @@ var messages = map[Reason]string{
 	BadDuration:             "duration {duration} is not between 0 and 24h",
 	BadLoss:                 "loss rate {n}% is not between 0 and 100",
 	BadFlag:                 "invalid value for flag {text}",
+	FaultNotActive:          "no fault {text} is active there",
+	NotRunning:              "{text} is not running",
 	MemberStopping:          "member {member} is already shutting down",
 	ElectionTimeoutTooShort: "election-timeout {n} is less than 5 times heartbeat-interval {of}",
 	BadSize:                 "cluster size {n} is not between 1 and {of}",

@@ -37,6 +37,8 @@ const (
 	BadDuration             Reason = "bad-duration"
 	BadLoss                 Reason = "bad-loss"
 	BadFlag                 Reason = "bad-flag"
+	FaultNotActive          Reason = "fault-not-active"
+	NotRunning              Reason = "not-running"
 	MemberStopping          Reason = "member-stopping"
 	ElectionTimeoutTooShort Reason = "election-timeout-too-short"
 	BadSize                 Reason = "bad-size"

@@ -38,6 +38,13 @@ func (e *Event) Request() api.Request {
 	return api.Request{ID: e.Op, Caller: &c.ClientAction.Caller, Body: c.ClientAction.Body}
 }
 
+// Generated reports whether e is a command that a workload or chaos issued.
+func (e *Event) Generated() bool { return e.Kind == UserCommand && e.Command().Generated }
+
+// IsInput reports whether e is a command that came from outside the simulation: from the user, a script or an external
+// client. Only such commands must be issued again to replay a run.
+func (e *Event) IsInput() bool { return e.Kind == UserCommand && !e.Command().Generated }
+
 // AddChange appends x to e.Changes.
 func (e *Event) AddChange(x fault.Change) { e.Changes = append(e.Changes, x) }
 

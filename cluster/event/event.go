@@ -31,7 +31,7 @@ const (
 	ClientResponse                   // a response reached a client
 	ClientTimeout                    // a client timed out; the outcome is unknown
 	WatchEvent                       // a watch response reached a client
-	UserCommand                      // a command was executed
+	UserCommand                      // a command was executed; see IsInput
 	LeaseCheck                       // the leader found expired leases or checkpoints that are due
 	LeaseExpire                      // the leader proposed revoking expired leases
 	CompactBatch                     // a compaction deleted a batch of rows

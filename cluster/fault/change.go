@@ -64,7 +64,7 @@ const (
 	Restored                          // the cluster was restored from a snapshot
 	Reinitialized                     // the simulation restarted from logs given by the user
 	Injected                          // a generic fault was injected
-	Cleared                           // a generic fault was cleared
+	Cleared                           // a generic fault was cleared, or any fault was repaired by itself
 	numKinds
 )
 

@@ -13,10 +13,12 @@
 //     list in [Types].
 //  3. Implement the effect in package cluster. c.faults.Arg(fault.SlowCPU, id, raft.None) returns the argument, or 0 if
 //     the fault is not active. Members schedule their work through host.go and messages are routed in messages.go.
-//  4. In lessons/i18n/catalog/commands.txt, add the help text command.slow-cpu and the description fault.slow-cpu.
+//  4. In lessons/i18n/catalog/commands.txt, add the help text command.slow-cpu and the description fault.slow-cpu,
+//     and in lab.txt the menu entry offer.slow-cpu.
 //
-// The command's syntax, validation and completion, cloning, the state hash, the label in the UI, the narration, and the
-// fuzzer's scenario and repair all follow from the Type. "go test ./cluster/fault" reports any step that is missing.
+// The command's syntax, validation and completion, cloning, the state hash, the label in the UI, the narration, the
+// fault menu, the kind of chaos, and the fuzzer's scenario and repair all follow from the Type.
+// "go test ./cluster/fault" reports any step that is missing.
 //
 // Finally, regenerate the command reference and the recorded random runs, which now include the fault:
 //

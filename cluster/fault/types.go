@@ -2,31 +2,34 @@ package fault
 
 import (
 	"strconv"
+	"strings"
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/opcode"
 )
 
-// The types of faults, each with its name, target, unit, example and repair command. The built-in types have
-// hand-written commands and keep their state in the server, disk, network or client that they affect. Declare new types
-// with [Generic].
+// The types of faults, each with its name, the part that it affects, its unit, an example, and the command that removes
+// the example. The built-in types have hand-written commands and keep their state in the server, disk, network or client
+// that they affect. Declare new types with [Generic].
 var (
-	Crash            = builtin("crash", OnMember, NoArg, "crash n1", "restart all")
-	Stop             = builtin("stop", OnMember, NoArg, "stop n1", "restart all")
-	PowerOff         = builtin("poweroff", OnMember, NoArg, "poweroff n1", "restart all")
-	Pause            = builtin("pause", OnMember, NoArg, "pause n1", "resume all")
-	ClockRate        = builtin("clock", OnMember, Rate, "clock n1 2", "clock all 1")
-	SlowDisk         = builtin("slow-disk", OnMember, Duration, "slow-disk n1 200ms", "slow-disk all 0")
-	DiskFull         = builtin("disk-full", OnMember, Bytes, "disk fill n1 100", "disk repair all")
-	FsyncError       = builtin("fsync-error", OnMember, NoArg, "disk fsync-error n1", "disk repair all")
-	LostFsync        = builtin("lost-fsync", OnMember, NoArg, "disk lose-fsync n1", "disk repair all")
-	TornWrite        = builtin("torn-write", OnMember, NoArg, "disk tear n1", "disk repair all")
-	MisdirectedWrite = builtin("misdirected-write", OnMember, Bytes, "disk misdirect n1 wal 100", "disk repair all")
-	Cut              = builtin("cut", OnLink, NoArg, "cut n1->n2", "heal")
-	Delay            = builtin("delay", OnLink, Duration, "delay n1->n2 50ms", "heal")
-	Loss             = builtin("loss", OnLink, Percent, "drop n1->n2 50%", "heal")
-	Hold             = builtin("hold", OnLink, NoArg, "hold n1->n2", "heal")
-	ClientPause      = builtin("client-pause", OnClient, NoArg, "client pause c1", "client resume c1")
+	Crash            = builtin("crash", Process, NoArg, "crash n1", "restart n1")
+	Stop             = builtin("stop", Process, NoArg, "stop n1", "restart n1")
+	PowerOff         = builtin("poweroff", Process, NoArg, "poweroff n1", "restart n1")
+	Pause            = builtin("pause", Process, NoArg, "pause n1", "resume n1")
+	ClockRate        = builtin("clock", Clock, Rate, "clock n1 2", "repair clock n1", "10", "0.5", "0")
+	SlowDisk         = builtin("slow-disk", Disk, Duration, "slow-disk n1 200ms", "repair slow-disk n1", "2s", "50ms")
+	DiskFull         = builtin("disk-full", Disk, Bytes, "disk fill n1 100", "repair disk-full n1", "4096", "0")
+	FsyncError       = builtin("fsync-error", Disk, NoArg, "disk fsync-error n1", "repair fsync-error n1")
+	LostFsync        = builtin("lost-fsync", Disk, NoArg, "disk lose-fsync n1", "repair lost-fsync n1")
+	TornWrite        = builtin("torn-write", Disk, NoArg, "disk tear n1", "repair torn-write n1")
+	MisdirectedWrite = builtin(
+		"misdirected-write", Disk, Bytes, "disk misdirect n1 wal 100", "repair misdirected-write n1", "512", "0",
+	)
+	Cut         = builtin("cut", Link, NoArg, "cut n1->n2", "repair cut n1->n2")
+	Delay       = builtin("delay", Link, Duration, "delay n1->n2 50ms", "repair delay n1->n2", "400ms", "2s")
+	Loss        = builtin("loss", Link, Percent, "drop n1->n2 50%", "repair loss n1->n2", "90%", "10%")
+	Hold        = builtin("hold", Link, NoArg, "hold n1->n2", "repair hold n1->n2")
+	ClientPause = builtin("client-pause", Client, NoArg, "client pause c1", "client resume c1")
 )
 
 // Types returns every type of fault.
@@ -41,12 +44,13 @@ func Types() []*Type {
 type Type struct {
 	Name    string // short label, such as "slow-disk"; also the suffix of the catalog key "fault.NAME"
 	Target  Target
+	Part    Part
 	Unit    Unit
 	Example string // a command line that injects the fault
-	Repair  string // a command line that clears what Example injected
+	Repair  string // a command line that clears what Example injected; see also Group.Repair
 
 	Opcode  opcode.Code // command of a generic fault; 0 for a built-in one
-	Samples []string    // arguments with which the fuzzer injects a generic fault
+	Samples []string    // sensible arguments for menus and the fuzzer, beginning with that of Example
 }
 
 // Target is the kind of component that a fault affects.
@@ -87,8 +91,12 @@ func (u Unit) Format(arg int64) string {
 	return strconv.FormatInt(arg, 10)
 }
 
-func builtin(name string, target Target, unit Unit, example, repair string) *Type {
-	return &Type{Name: name, Target: target, Unit: unit, Example: example, Repair: repair}
+func builtin(name string, part Part, unit Unit, example, repair string, samples ...string) *Type {
+	t := &Type{Name: name, Target: part.target(), Part: part, Unit: unit, Example: example, Repair: repair}
+	if unit != NoArg {
+		t.Samples = append([]string{example[strings.LastIndexByte(example, ' ')+1:]}, samples...)
+	}
+	return t
 }
 
 // Generic returns a type of fault whose command and state are managed by the simulator. The command is "NAME MEMBER...
@@ -97,13 +105,13 @@ func builtin(name string, target Target, unit Unit, example, repair string) *Typ
 // The unit must be Duration, Percent, Bytes or Count. The example and the further samples are arguments as a user would
 // type them; the fuzzer chooses among them.
 func Generic(op opcode.Code, target Target, unit Unit, example string, samples ...string) *Type {
-	name, one, all := op.Name(), " n1 ", " all "
+	name, one, all, part := op.Name(), " n1 ", " all ", Process
 	if target == OnLink {
-		one, all = " n1->n2 ", " any->any "
+		one, all, part = " n1->n2 ", " any->any ", Link
 	}
 	return &Type{
-		Name: name, Target: target, Unit: unit, Example: name + one + example, Repair: name + all + unit.Format(0),
-		Opcode: op, Samples: append([]string{example}, samples...),
+		Name: name, Target: target, Part: part, Unit: unit, Example: name + one + example,
+		Repair: name + all + unit.Format(0), Opcode: op, Samples: append([]string{example}, samples...),
 	}
 }
 

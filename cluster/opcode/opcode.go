@@ -77,6 +77,9 @@ const (
 	ClientEndpointHealth
 	ExternalCall
 	Stop
+	Repair
+	Workload
+	Chaos
 )
 
 // commandNames holds the name of each command. Predicates count commands by these names, so they must not change.
@@ -102,7 +105,7 @@ var commandNames = [...]string{
 	ClientLock: "lock", Unlock: "unlock", ClientElect: "elect",
 	Proclaim: "proclaim", Resign: "resign", ClientObserve: "elect",
 	PauseClient: "client pause", ResumeClient: "client resume",
-	SetInitialState: "scene logs", Stop: "stop",
+	SetInitialState: "scene logs", Stop: "stop", Repair: "repair", Workload: "workload", Chaos: "chaos",
 	SnapshotRestore: "snapshot restore", ClientAuth: "auth", // see api.AuthMethod for the individual commands
 }
 

@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 )
 
@@ -63,6 +64,19 @@ func (s *Server) InjectDiskFault(spec fault.DiskSpec, e *event.Event) {
 	}
 	if err != nil {
 		e.Err = err.Error()
+	}
+}
+
+// RepairDiskFault removes the disk fault of type t that was injected for file, or for the whole disk if file is empty.
+func (s *Server) RepairDiskFault(t *fault.Type, file string) {
+	s.dirty = true
+	d := s.dir.disk
+	all := d.Faults()
+	d.ClearFaults("")
+	for _, f := range all {
+		if state.DiskFaultType(f.Kind) != t || f.File != file {
+			d.Inject(f)
+		}
 	}
 }
 

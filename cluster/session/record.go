@@ -88,7 +88,7 @@ func (s *Session) commitEvent(e *event.Event) error {
 	b.events.commit()
 	s.pos, s.at, b.hash = e.ID, max(s.at, e.At), s.EventHash()
 	var over error
-	if e.Kind == event.UserCommand {
+	if e.IsInput() {
 		b.commands = append(b.commands, e.ID)
 		over = s.closeLookahead()
 	}
@@ -182,7 +182,7 @@ func (s *Session) checkpoint(transient bool) error {
 // simulation is deterministic, so a mismatch between the two is a bug and is returned as an error.
 func replayEvent(c *cluster.Cluster, want, got *event.Event) error {
 	ok, err := true, error(nil)
-	if want.Kind == event.UserCommand {
+	if want.IsInput() {
 		err = do(c, *want.Command(), got)
 	} else {
 		ok, err = step(c, got)

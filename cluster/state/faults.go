@@ -13,6 +13,9 @@ var diskFaultTypes = [...]*fault.Type{
 	disk.LostSync: fault.LostFsync, disk.Torn: fault.TornWrite, disk.Misdirect: fault.MisdirectedWrite,
 }
 
+// DiskFaultType returns the description of a kind of disk fault.
+func DiskFaultType(k disk.FaultKind) *fault.Type { return diskFaultTypes[k] }
+
 // Faults returns the faults in effect: the built-in ones on members, links and clients, followed by the generic ones. A
 // link has one entry per direction. Built-in faults are read from the components they affect, so a one-shot disk fault
 // disappears from the list once it has fired. The list is built on each call.

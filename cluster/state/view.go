@@ -35,6 +35,9 @@ type View struct {
 
 	// Injected lists the faults that were active after the last command. Call Faults for the current ones.
 	Injected fault.List
+
+	Workload, Chaos string // command lines of the running workload and chaos, or ""
+	Activity        Activity
 }
 
 // ClientView is a read-only copy of one client's state.

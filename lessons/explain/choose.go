@@ -213,6 +213,9 @@ func (r *Reader) inProgress(s *Instant) (Situation, bool) {
 	if m, ok := r.conn.SilentLeader(); ok {
 		return m, true
 	}
+	if onlyBackground(s.View) {
+		return Situation{}, false
+	}
 	if m, ok := r.write(s); ok {
 		return m, true
 	}

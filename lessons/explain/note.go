@@ -13,6 +13,7 @@ import (
 
 // read records the situations that an event produced.
 func (r *Reader) read(s *Instant, e *event.Event) {
+	defer r.dropBackground(s.View, e, len(r.notes))
 	for i := range e.Trace {
 		r.noteTrace(s, e, &e.Trace[i])
 	}

@@ -28,3 +28,8 @@ func injectedFault(l Lang, e *event.Event) string {
 	}
 	return ""
 }
+
+var offers = Texts("offer.*")
+
+// Offer returns the name of a fault in the fault menu.
+func Offer(l Lang, o fault.Offer) string { return offers[o.Name][l] }

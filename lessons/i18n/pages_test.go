@@ -83,7 +83,7 @@ checked after every event.
 
 // groupTitles are the headings of docs/commands.md.
 var groupTitles = map[string]string{
-	"time": "Time", "nodes": "Members", "network": "Network", "timers": "Election timers",
+	"time": "Time", "nodes": "Members", "network": "Network", "lab": "Load and chaos", "timers": "Election timers",
 	"clients": "Clients", "admin": "Administration", "session": "Session", "audience": "Presentation",
 }
 

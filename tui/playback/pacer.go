@@ -29,6 +29,9 @@ const (
 	brakingSeconds   = 0.4 // Accelerate plays the time left until a request times out in no less than this
 )
 
+// samplesPerSecond is the number of state.Activity samples that pass in a second under a workload or chaos.
+const samplesPerSecond = 2
+
 // Rate returns the rate for the situation s. wall is the time since the previous call.
 func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall time.Duration) float64 {
 	p.reading = i18n.ReadingTime(i18n.Situation(lang, &s).Text)
@@ -40,6 +43,9 @@ func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall ti
 		p.situation, p.shown, p.electionRate = s, 0, 0
 	}
 	p.shown += wall
+	if v.Workload != "" || v.Chaos != "" { // the charts matter more than any one message, and need an even pace
+		return float64(v.Activity.Interval) * samplesPerSecond
+	}
 	hop := float64(v.Config.Timing.LinkMax)
 	if s.Event != 0 {
 		// Package explain reports an event as current for the duration of two network hops.
@@ -77,7 +83,7 @@ func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall ti
 // grows exponentially. It drops again just before the request times out, so that the timeout is visible.
 func (p *Pacer) Accelerate(v *state.View, rate float64, wall time.Duration) float64 {
 	left, pending := timeToDeadline(v)
-	if p.waited += wall; !pending || p.situation.Event != 0 {
+	if p.waited += wall; !pending || p.situation.Event != 0 || v.Workload != "" {
 		p.waited = 0
 	}
 	overdue := (p.waited - p.reading).Seconds()

@@ -184,7 +184,7 @@ func (t *Twin) goTo(id uint64, at clock.Time, base uint64) error {
 func (t *Twin) since(id uint64, at clock.Time) (n int) {
 	for ; id > 0; id-- {
 		e := t.left.Event(id)
-		if e == nil || e.At < at || e.Kind == event.UserCommand && !t.skips(e) {
+		if e == nil || e.At < at || e.IsInput() && !t.skips(e) {
 			return n
 		}
 		n++
