@@ -127,6 +127,9 @@ func (c *Cluster) finish(e *event.Event) {
 	for _, m := range c.members {
 		e.Roles = e.Roles.With(m.ID(), m.Role())
 	}
+	if len(e.Leases) > 0 && e.Applied().LeasesExpired {
+		c.clients.NoteLostLeases(e.Leases...)
+	}
 	c.events = e.ID
 	c.hash = e.ChainHash(c.hash)
 }

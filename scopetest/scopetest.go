@@ -27,6 +27,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -50,6 +51,8 @@ type Cluster struct {
 	server *grpcserver.Server
 	mu     sync.Mutex
 	ports  map[string]*port // by address
+
+	clients atomic.Int64 // number of calls to Client, which tells the clients apart in a replay
 }
 
 // New starts a three-member cluster, waits for a leader, and stops the cluster when the test ends. The given etcdscope
@@ -135,7 +138,10 @@ func (c *Cluster) Client(members ...string) *clientv3.Client {
 		endpoints = append(endpoints, endpointOf(name))
 	}
 	client, err := clientv3.New(clientv3.Config{
-		Endpoints: endpoints, Logger: zap.NewNop(), DialOptions: []grpc.DialOption{grpc.WithContextDialer(c.Dial)},
+		Endpoints: endpoints, Logger: zap.NewNop(),
+		DialOptions: []grpc.DialOption{
+			grpc.WithContextDialer(c.Dial), grpc.WithUserAgent(fmt.Sprint("client", c.clients.Add(1))),
+		},
 	})
 	if err != nil {
 		c.t.Fatal(err)

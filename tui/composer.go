@@ -28,7 +28,7 @@ func (c *composer) fill(p *panel, s *session.Session, now clock.Time) *screen.In
 				View: v, Now: max(now, v.At), Pos: s.Pos(), Event: s.Event, Paused: !c.clock.animating(),
 			},
 			End: s.End(), Oldest: s.Oldest(), Causes: c.display.causes, Selection: c.display.selection,
-			Theme: &c.look.theme, Lang: c.look.lang, Names: c.mode.clientNames(),
+			Theme: &c.look.theme, Lang: c.look.lang, Names: c.mode.clientNames().With(v),
 			ReducedMotion: c.opt.ReducedMotion, Projector: c.display.projector, LargeLogs: c.display.largeLogs,
 			Targets: p.in.Targets,
 		},

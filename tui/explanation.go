@@ -134,7 +134,7 @@ func (e *explanation) write() *api.Op {
 
 // narrate returns the explanation as text.
 func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine) {
-	names := e.mode.clientNames()
+	names := e.mode.clientNames().With(e.session.View())
 	switch {
 	case e.stall != nil:
 		text, _ := i18n.Explain(l, &e.why)

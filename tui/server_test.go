@@ -197,7 +197,7 @@ func TestWhyDidItHang(t *testing.T) {
 			v.Key("w")
 			time.Sleep(3 * time.Second) // time runs on, and the explanation stays open
 			v.reads(want)
-			v.reads("Client 2 waited")
+			v.reads("grpc-go waited")
 			if v.Key("w"); lines == "crash n2" {
 				v.reads("n2 has crashed")
 			}

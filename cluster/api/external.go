@@ -5,6 +5,8 @@ import (
 	"hash/fnv"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
@@ -71,3 +73,22 @@ func (a *Caller) Salt() uint64 {
 
 // InvalidToken stands in a command for an auth token that this cluster did not issue.
 const InvalidToken = "invalid"
+
+// MaxNameLen is the maximum length of a client's name in bytes.
+const MaxNameLen = 32
+
+// CleanName makes untrusted text fit for the name of a client. It replaces spaces and invisible characters with
+// underscores, and drops what exceeds MaxNameLen.
+func CleanName(text string) string {
+	var b strings.Builder
+	for _, r := range text {
+		if !unicode.IsPrint(r) || r == ' ' || r == utf8.RuneError {
+			r = '_'
+		}
+		if b.Len()+utf8.RuneLen(r) > MaxNameLen {
+			break
+		}
+		b.WriteRune(r)
+	}
+	return b.String()
+}

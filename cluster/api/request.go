@@ -32,6 +32,7 @@ type Caller struct {
 	Generated      bool    // whether a workload sends the request
 
 	RPC           RPC    // gRPC call of an external client
+	Program       string // name of the external client's program; see CleanName
 	Token         string // auth token sent by the external client
 	RequireLeader bool   // whether to fail if the member has no leader, like clientv3.WithRequireLeader
 }

@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -20,6 +21,8 @@ type client struct {
 	paused   bool
 	stash    []clock.Item[event.ScheduledEvent] // events deferred while paused
 	logins   []login                            // in order of first use
+	alias    string
+	program  *state.Program // shared with clones and views
 }
 
 func (cl *client) clone() *client {

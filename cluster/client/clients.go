@@ -105,7 +105,9 @@ func (c *Clients) FillView(v, before *state.View) {
 // Views returns a read-only copy of each client's state.
 func (c *Clients) Views() (views []*state.ClientView) {
 	for _, cl := range c.list {
-		views = append(views, &state.ClientView{ID: cl.id, Endpoint: cl.endpoint, Pending: cl.Pending, Paused: cl.paused})
+		views = append(views, &state.ClientView{
+			ID: cl.id, Endpoint: cl.endpoint, Pending: cl.Pending, Paused: cl.paused, Alias: cl.alias, Program: cl.program,
+		})
 	}
 	return views
 }

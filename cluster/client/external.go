@@ -29,6 +29,7 @@ func (c *Clients) relay(op *api.Op, e *event.Event) {
 	cl := c.Client(op.Client())
 	cl.endpoint = by.Via
 	c.register(op, cl)
+	c.noteRequest(cl, op)
 	e.Op = op.ID
 	it := event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: op.ID, Cause: e.ID}, Member: op.Via}
 	c.env.After(c.Config.Timing.Client, it)

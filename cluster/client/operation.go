@@ -101,6 +101,7 @@ func (c *Clients) Update(i int, change func(*api.Op)) *api.Op {
 	if before.State == api.OpPending && next.State != api.OpPending {
 		c.env.Forget(next.ID)
 		c.noteSize(&next)
+		c.noteEnd(&next)
 	}
 	return &next
 }

@@ -56,6 +56,8 @@ func shareRawRequest(c *control.Command) {
 // completion.
 var externalFlags = []Flag{
 	field("outside", "CALL", "", func(a *api.Caller) *api.RPC { return &a.RPC }, (*request).rpc, api.RPC.String, nil),
+	field("program", "NAME", "", func(a *api.Caller) *string { return &a.Program },
+		(*request).displayName, shellwords.Quote, nil),
 	field("token", "TEXT", "", func(a *api.Caller) *string { return &a.Token },
 		func(_ *request, v shellwords.Word) string { return v.Text }, shellwords.Quote, nil),
 	toggle("needs-leader", "", func(a *api.Caller) *bool { return &a.RequireLeader }),

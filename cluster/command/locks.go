@@ -19,9 +19,9 @@ const (
 )
 
 // lockSpecs are etcdctl's lock and elect, the related operations of the concurrency package, and the commands that
-// pause and resume a client.
+// pause, resume and rename a client.
 var lockSpecs = []*Spec{
-	pauseClientSpec, resumeClientSpec,
+	pauseClientSpec, renameClientSpec, resumeClientSpec,
 	{
 		Name: "elect", Usage: "elect NAME PROPOSAL [flags] | elect NAME --listen [flags]",
 		Example: "elect e first --by c2 --tag a", parse: parseElect, words: electWords,

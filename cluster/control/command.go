@@ -66,7 +66,8 @@ func (c *Command) Redacted() string {
 
 // PendingCall is an external client's request that has not received a response yet. Its durations are wall-clock time.
 type PendingCall struct {
-	*ClientAction // Body is nil while the client is waiting to connect
+	*ClientAction        // Body is nil while the client is waiting to connect
+	Name          string // name under which the client is shown, if it has one; untrusted
 	Waited        clock.Time
 	ConnectedFor  clock.Time // how long the client had been connected when it sent the request
 	Timeout       clock.Time // client's timeout, or 0 if it has none

@@ -52,6 +52,7 @@ func (f *Server) roundTrip(ctx context.Context, m proto.Message) (*api.Op, error
 		if o.Err != "" {
 			return nil, asStatus(o.Err)
 		}
+		f.programs.observe(connOf(ctx), o)
 		return o, nil
 	case <-ctx.Done():
 		f.cancel(c)
@@ -74,7 +75,8 @@ func (f *Server) nextRPC() api.RPC { return api.RPC{ID: int(f.lastRPC.Add(1))} }
 // prepare converts a request received on the connection of ctx into a call.
 func (f *Server) prepare(ctx context.Context, rpc api.RPC, m proto.Message) (*call, error) {
 	from := connOf(ctx)
-	by := api.Caller{Via: from.port.id, Client: from.client, RPC: rpc}
+	by := api.Caller{Via: from.port.id, RPC: rpc}
+	by.Client, by.Program = f.programs.identify(ctx, m)
 	token := cmp.Or(header(ctx, rpctypes.TokenFieldNameGRPC), header(ctx, rpctypes.TokenFieldNameSwagger))
 	by.Token = f.tokens.decrypt(strings.TrimPrefix(token, "Bearer "))
 	if _, logsIn := m.(*pb.AuthenticateRequest); logsIn {
@@ -160,6 +162,9 @@ func (f *Server) PendingCalls() (out []control.PendingCall) {
 	}
 	for _, p := range *f.ports.Load() {
 		out = append(out, p.listener.heldConnections(now)...)
+	}
+	for i := range out {
+		out[i].Name = cmp.Or(f.s.View().ClientName(out[i].Client), out[i].Program)
 	}
 	slices.SortFunc(out, func(a, b control.PendingCall) int { return a.RPC.ID - b.RPC.ID })
 	return out

@@ -57,11 +57,10 @@ func (l *listener) keep(inner net.Conn) *conn {
 	if l.broken {
 		return nil
 	}
-	client, ok := l.port.owner.callers.acquire()
-	if !ok {
+	if !l.port.owner.callers.acquire() {
 		return nil
 	}
-	c := &conn{Conn: inner, listener: l, client: client, closed: make(chan struct{}), accepted: time.Now()}
+	c := &conn{Conn: inner, listener: l, closed: make(chan struct{}), accepted: time.Now()}
 	l.conns[c] = true
 	return c
 }
@@ -100,11 +99,11 @@ func (l *listener) alive() bool {
 	return !l.broken
 }
 
-// conn is the connection of an external client. Each one is displayed as a separate client.
+// conn is the connection of an external client.
 type conn struct {
 	net.Conn
 	*listener
-	client int
+	membership
 	closed chan struct{}
 	once   sync.Once
 	// rpc identifies the connection in the list of pending calls while it is held.
@@ -135,7 +134,7 @@ func (l *listener) heldConnections(now time.Time) (out []control.PendingCall) {
 	defer l.mu.Unlock()
 	for c := range l.conns {
 		if c.held.Load() {
-			by := api.Caller{Via: l.port.id, Client: c.client, RPC: c.rpc}
+			by := api.Caller{Via: l.port.id, Client: l.port.owner.programs.guess(c), RPC: c.rpc}
 			out = append(out, control.PendingCall{
 				ClientAction: &control.ClientAction{Caller: by}, Waited: virtual(now.Sub(c.accepted)),
 			})
@@ -153,14 +152,15 @@ func (c *conn) wait() {
 	}
 }
 
-// Close closes the connection and releases its client ID.
+// Close closes the connection.
 func (c *conn) Close() error {
 	c.once.Do(func() {
 		close(c.closed)
 		c.mu.Lock()
 		delete(c.conns, c)
 		c.mu.Unlock()
-		c.port.owner.callers.release(c.client)
+		c.port.owner.programs.release(c, !c.alive())
+		c.port.owner.callers.release()
 		c.port.owner.queue.signal()
 	})
 	return c.Conn.Close()
@@ -189,8 +189,6 @@ func connOf(ctx context.Context) *conn {
 }
 
 const (
-	firstClient = 2 // c1 is reserved for the user
-	lastClient  = 99
 	// maxConnections leaves file descriptors for the members.
 	maxConnections = 16_384
 
@@ -198,35 +196,27 @@ const (
 	reconnectWindow = 2 * time.Minute
 )
 
-// callers counts connections and assigns client IDs to them. IDs are shared only when all are in use.
+// callers counts connections.
 type callers struct {
 	mu    sync.Mutex
-	uses  [lastClient + 1]int
 	n     int
 	cutAt time.Time // when a member last closed a connection
 }
 
-func (c *callers) acquire() (client int, ok bool) {
+// acquire counts a new connection and reports whether it is within the limit.
+func (c *callers) acquire() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.n >= maxConnections {
-		return 0, false
+		return false
 	}
-	client = firstClient
-	for i := firstClient; i <= lastClient; i++ {
-		if c.uses[i] < c.uses[client] {
-			client = i
-		}
-	}
-	c.uses[client]++
 	c.n++
-	return client, true
+	return true
 }
 
-func (c *callers) release(client int) {
+func (c *callers) release() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.uses[client]--
 	c.n--
 }
 

@@ -38,7 +38,7 @@ func TestRequestIsACommand(t *testing.T) {
 			h.RaftTerm != uint64(v.Leader().Raft.Term) {
 			t.Errorf("the header is %v", h)
 		}
-		if got := r.lines(); got != "put seat ana --via n1 --by c2 --outside 1\n" {
+		if got := r.lines(); got != "put seat ana --via n1 --by c2 --outside 1 --program grpc-go\n" {
 			t.Errorf("the journal is %q", got)
 		}
 		health := must(grpc_health_v1.NewHealthClient(r.conn("n2")).Check(t.Context(), nil))(t)

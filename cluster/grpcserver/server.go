@@ -29,15 +29,16 @@ type Options struct {
 // Server connects external clients to a session. Except for Do, its methods must be called on the goroutine that owns
 // the session.
 type Server struct {
-	options Options
-	queue   queue
-	callers callers
-	tokens  tokenCipher
-	lastRPC atomic.Int64 // ID of the latest call
-	busy    sync.WaitGroup
-	tasks   chan func()     // functions passed to Do
-	ended   <-chan struct{} // closed once Run has stopped executing tasks
-	end     func()
+	options  Options
+	queue    queue
+	callers  callers
+	programs programs
+	tokens   tokenCipher
+	lastRPC  atomic.Int64 // ID of the latest call
+	busy     sync.WaitGroup
+	tasks    chan func()     // functions passed to Do
+	ended    <-chan struct{} // closed once Run has stopped executing tasks
+	end      func()
 
 	httpBudget *httpserver.Budget
 

@@ -80,6 +80,7 @@ const (
 	Repair
 	Workload
 	Chaos
+	RenameClient
 )
 
 // commandNames holds the name of each command. Predicates count commands by these names, so they must not change.
@@ -104,7 +105,7 @@ var commandNames = [...]string{
 	SlowWatch:    "slow", FastWatch: "fast", WatchProgress: "progress",
 	ClientLock: "lock", Unlock: "unlock", ClientElect: "elect",
 	Proclaim: "proclaim", Resign: "resign", ClientObserve: "elect",
-	PauseClient: "client pause", ResumeClient: "client resume",
+	PauseClient: "client pause", ResumeClient: "client resume", RenameClient: "client rename",
 	SetInitialState: "scene logs", Stop: "stop", Repair: "repair", Workload: "workload", Chaos: "chaos",
 	SnapshotRestore: "snapshot restore", ClientAuth: "auth", // see api.AuthMethod for the individual commands
 }

@@ -46,6 +46,8 @@ type ClientView struct {
 	Endpoint raft.ID // member to which the client is connected
 	Pending  int     // number of operations awaiting a response
 	Paused   bool
+	Alias    string   // name that the user gave it, or empty
+	Program  *Program // nil unless the client is an external program
 }
 
 // Member returns the member with the given ID, or nil if there is none.

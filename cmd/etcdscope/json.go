@@ -215,6 +215,8 @@ func makeCommand(c *control.Command) *commandJSON {
 		j.Client, j.Tag, j.Value = 1, o.Tag, validUTF8(o.Value)
 	case *command.PauseClient:
 		j.Client = o.Client
+	case *command.RenameClient:
+		j.Client, j.Value = o.Client, o.Name
 	}
 	return j
 }

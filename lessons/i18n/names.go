@@ -1,9 +1,11 @@
 package i18n
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -43,10 +45,22 @@ func Client(l Lang, id int) string { return Text("word.client")[l] + " " + strco
 // Names holds the names that a lesson gives to its clients, starting with client 1. The nil value names no client.
 type Names []string
 
+// With returns n with the names that clients have in v: those given by the user, and those of external programs that n
+// does not name. Clients without a name are empty.
+func (n Names) With(v *state.View) Names {
+	for _, c := range v.Clients {
+		if name := v.ClientName(c.ID); name != "" && (c.Alias != "" || c.ID > len(n) || n[c.ID-1] == "") {
+			n = slices.Concat(n, make(Names, max(0, c.ID-len(n))))
+			n[c.ID-1] = name
+		}
+	}
+	return n
+}
+
 // Client returns the name of a client, or its default name if it has none.
 func (n Names) Client(l Lang, id int) string {
 	switch {
-	case id < 1 || id > len(n):
+	case id < 1 || id > len(n) || n[id-1] == "":
 		return Client(l, id)
 	case l == Chinese:
 		return strings.ToLower(n[id-1]) // lower case, like the keys and values in the same sentence
@@ -56,7 +70,7 @@ func (n Names) Client(l Lang, id int) string {
 
 // abbreviation returns the short name of a client: "c3", or its name in lower case.
 func (n Names) abbreviation(id int) string {
-	if id < 1 || id > len(n) {
+	if id < 1 || id > len(n) || n[id-1] == "" {
 		return "c" + strconv.Itoa(id)
 	}
 	return strings.ToLower(n[id-1])

@@ -135,9 +135,9 @@ func (t *repl) situationText(m *explain.Situation) string {
 // names returns the lesson's names for its clients, or nil.
 func (t *repl) names() i18n.Names {
 	if t.lesson == nil {
-		return nil
+		return i18n.Names{}.With(t.s.View())
 	}
-	return t.lesson.Lesson().Clients
+	return t.lesson.Lesson().Clients.With(t.s.View())
 }
 
 // announce prints text and makes m the topic of the next "why".

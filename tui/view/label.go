@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -144,10 +145,15 @@ func MessageName(t raft.MessageType) string {
 // IsResponse reports whether messages of type t respond to another message.
 func IsResponse(t raft.MessageType) bool { return strings.HasSuffix(t.String(), "Resp") }
 
-// ClientName returns a client's short name as defined by the lesson, or by default "c1", "c2" and so on.
+// ClientName returns a client's short name as defined by the lesson, the user or its program, or by default "c1", "c2"
+// and so on.
 func (in *Input) ClientName(id int) string {
-	if id < 1 || id > len(in.Names) {
-		return "c" + strconv.Itoa(id)
+	name := ""
+	if id >= 1 && id <= len(in.Names) {
+		name = in.Names[id-1]
 	}
-	return frame.Safe(in.Names[id-1])
+	if name == "" && in.View != nil {
+		name = in.View.ClientName(id)
+	}
+	return frame.Safe(cmp.Or(name, "c"+strconv.Itoa(id)))
 }

@@ -19,7 +19,7 @@ func (v *View) items(in *view.Input) []view.Selection {
 		items = append(items, leaseSelection(in, &v.leases.list[i]))
 	}
 	for _, c := range v.contenders {
-		items = append(items, requestSelection(c.Op))
+		items = append(items, c.selection(in))
 	}
 	return items
 }
@@ -105,6 +105,9 @@ func (v *View) query(in *view.Input) string {
 		return "lease timetolive " + apitext.LeaseID(v.leases.list[i].ID) + " --keys --via " + api.MemberName(in.Member().ID)
 	}
 	if i := v.selectedContender(in); i >= 0 {
+		if l := v.contenders[i].program; l != nil && l.Name == l.Key {
+			return "get " + shellwords.ForceQuote(l.Key)
+		}
 		return "get " + shellwords.ForceQuote(v.contenders[i].LockName()+"/") + " --prefix --sort-by CREATE --order ASCEND"
 	}
 	return ""

@@ -1,6 +1,7 @@
 package clients
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -158,6 +159,7 @@ func renewals(in *view.Input, l *lease.Lease) string {
 		}
 		break
 	}
+	text = cmp.Or(programRenewals(in, l.ID), text)
 	if l.Checkpoint > 0 {
 		text += " · " + in.T("view.clients.leases.checkpoint", "n", i18n.Number(l.Checkpoint))
 	}

@@ -7,7 +7,6 @@ import (
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
-	"etcdscope/mvcc"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
 	"etcdscope/tui/view"
@@ -15,7 +14,8 @@ import (
 
 // contender is a client that takes part in a lock or an election, with the actual position of its key in the queue.
 type contender struct {
-	*api.Op
+	*api.Op  // nil for an external program
+	program  *state.ProgramLock
 	position int // 1-based; 0 if there is no key yet or no member is up; -1 if the key was deleted
 }
 
@@ -31,18 +31,8 @@ func contenders(v *state.View) []contender {
 			list = append(list, contender{Op: o})
 		}
 	}
-	// A contender without a key has token 0, which wraps around to the largest value and therefore sorts last.
-	slices.SortStableFunc(list, func(a, b contender) int {
-		return cmp.Or(cmp.Compare(a.LockName(), b.LockName()),
-			cmp.Compare(uint64(a.Contender.Token-1), uint64(b.Contender.Token-1)))
-	})
-	var store *mvcc.View
-	for _, m := range v.Members {
-		if m.Store != nil && (store == nil || m.Store.Revision > store.Revision) {
-			store = m.Store
-		}
-	}
-	place := 0
+	slices.SortStableFunc(list, byQueue)
+	store, place := v.NewestStore(), 0
 	for i := range list {
 		c := &list[i]
 		if i > 0 && c.LockName() != list[i-1].LockName() {
@@ -63,6 +53,9 @@ func contenders(v *state.View) []contender {
 
 // status returns the symbol, status text and hue for a contender.
 func (c *contender) status(in *view.Input) (rune, string, *theme.Hue) {
+	if c.program != nil {
+		return programStatus(in, c.program)
+	}
 	colors := in.Colors()
 	symbol, text, hue := '○', in.T("view.clients.lock."+c.Contender.State.String()), &colors.Follower
 	_, elects := c.Body.(*api.Elect)
@@ -94,7 +87,7 @@ func (c *contender) status(in *view.Input) (rune, string, *theme.Hue) {
 }
 
 func (v *View) selectedContender(in *view.Input) int {
-	return slices.IndexFunc(v.contenders, func(c contender) bool { return requestSelection(c.Op) == in.Selection })
+	return slices.IndexFunc(v.contenders, func(c contender) bool { return c.selection(in) == in.Selection })
 }
 
 func (v *View) drawLocks(f *frame.Frame, box frame.Rect, in *view.Input) {
@@ -118,7 +111,7 @@ func (v *View) drawLocks(f *frame.Frame, box frame.Rect, in *view.Input) {
 		}
 		x.draw(f, queues.Row(i), in)
 	}
-	if _, rest := r.SplitTop(n); selected >= 0 {
+	if _, rest := r.SplitTop(n); selected >= 0 && list[selected].Op != nil {
 		drawConditions(f, rest, in, list[selected].Op)
 	}
 	footer(f, box, in, in.T("view.clients.locks.legend"), first, len(list)-first-n)
@@ -128,7 +121,7 @@ func (c *contender) draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	colors := in.Colors()
 	symbol, text, hue := c.status(in)
 	chip := hue.Soft
-	if c.HoldsLock() {
+	if c.Op != nil && c.HoldsLock() || symbol == '★' {
 		chip = hue.Solid
 	}
 	name, rest := r.SplitLeft(min(r.W/2, frame.Width(in.ClientName(c.Client()))+len(" *  ")))
@@ -140,17 +133,17 @@ func (c *contender) draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	}
 	f.TextIn(token.Inset(1, 0), frame.Left, st, c.token())
 	f.TextIn(rest, frame.Left, hue.Text, text)
-	if in.AddTarget(f, r, requestSelection(c.Op)) {
+	if in.AddTarget(f, r, c.selection(in)) {
 		f.Rune(token.X, r.Y, colors.Strong, '◂')
 		f.Tint(rest, frame.Style{BG: colors.Motion.Soft.BG})
 	}
 }
 
 func (c *contender) token() string {
-	if c.Contender.Token == 0 {
+	if c.createRevision() == 0 {
 		return ""
 	}
-	return "rev " + i18n.Number(c.Contender.Token)
+	return "rev " + i18n.Number(c.createRevision())
 }
 
 // drawConditions lists the conditions for acquiring the lock that a contender does not meet yet.

@@ -49,7 +49,7 @@ func (v *View) sync(in *view.Input) {
 		clear(v.effects)
 	}
 	v.leases.sync(in)
-	v.contenders = contenders(in.View)
+	v.contenders = withPrograms(contenders(in.View), in.ProgramLocks())
 }
 
 // recentRequests is how many of the newest requests are searched for a stale read to explain.
@@ -78,7 +78,7 @@ func (v *View) selectedRequest(in *view.Input) int {
 // Draw implements [view.View].
 func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	v.sync(in)
-	boxes := v.layout(r, in)
+	boxes := v.layout(in.DrawPrograms(f, r), in)
 	for p, draw := range [numPanels]func(*frame.Frame, frame.Rect, *view.Input){
 		requestsPanel: v.drawRequests, pathPanel: v.drawPath, leasesPanel: v.drawLeases, locksPanel: v.drawLocks,
 	} {
@@ -128,7 +128,7 @@ func (v *View) Describe(in *view.Input) []string {
 			lines = append(lines, requesttext.ReadLines(in.Lang, v.path.read)...)
 		}
 	}
-	return cleanLines(slices.Concat(lines, v.describeLeases(in), v.describeLocks(in)))
+	return cleanLines(slices.Concat(in.DescribePrograms(), lines, v.describeLeases(in), v.describeLocks(in)))
 }
 
 // DescribeSection implements view.SectionDescriber for the sections "leases" and "locks".

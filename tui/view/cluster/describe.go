@@ -36,7 +36,7 @@ func (v *View) Describe(in *view.Input) (lines []string) {
 		line := in.ClientName(o.Client()) + " " + request + ": " + outcome.text + " " + p.overwriteNote(o)
 		lines = append(lines, strings.TrimSpace(line))
 	}
-	return slices.Concat(lines, p.describeMessages(), p.describePanel())
+	return slices.Concat(lines, in.DescribePrograms(), p.describeMessages(), p.describePanel())
 }
 
 func (p *painter) describeMember(m *state.MemberView) []string {

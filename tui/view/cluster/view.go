@@ -35,7 +35,7 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	defer f.PopClip()
 
 	p := v.painter(f, in)
-	l := arrange(r, in, v.enlarged(in))
+	l := arrange(in.DrawPrograms(f, r), in, v.enlarged(in))
 	if !l.table.Empty() {
 		t := p.newTable(&l)
 		p.watchColumn = !t.watch.Empty() && in.Shows(view.Watch)
