@@ -44,6 +44,7 @@ func fences() []struct {
 		{"pause", (*reader).readPause},
 		{"curtain", (*reader).readCurtain},
 		{"view", (*reader).readView},
+		{"highlight", (*reader).readHighlight},
 		{"allow", func(r *reader, f fenceBlock) { r.step.Allow = append(r.step.Allow, words(f.lines)...) }},
 		{"deny", func(r *reader, f fenceBlock) { r.step.Deny = append(r.step.Deny, words(f.lines)...) }},
 		{"link", (*reader).readLink},
@@ -95,7 +96,8 @@ func (r *reader) dispatch(f fenceBlock) {
 
 // allowedHere reports whether the block is in a valid position: inside a step or, for predict blocks, in the review.
 func (r *reader) allowedHere(f fenceBlock) bool {
-	if f.args != "" && f.name != "hint" && !strings.HasPrefix(f.args, "#") {
+	takesArgs := f.name == "hint" || f.name == "highlight" && f.args == "after"
+	if f.args != "" && !takesArgs && !strings.HasPrefix(f.args, "#") {
 		r.problem(f.at, i18n.Text("fix.behind-block"), "text", short(f.args), "block", f.name)
 	}
 	if r.step != nil || (r.section == "review" && f.name == "predict") {
@@ -209,9 +211,9 @@ func (r *reader) readGoal(f fenceBlock) {
 		rest = strings.TrimSpace(rest)
 		switch {
 		case found && name == "keep":
-			g.Keep = append(g.Keep, Line{rest, l.LineNumber})
+			g.Keep = append(g.Keep, r.constraint(Line{rest, l.LineNumber}))
 		case found && name == "never":
-			g.Never = append(g.Never, Line{rest, l.LineNumber})
+			g.Never = append(g.Never, r.constraint(Line{rest, l.LineNumber}))
 		case found && name == "within":
 			g.Within = r.amount(l.LineNumber, rest, "ticks")
 		case found && name == "budget":
@@ -227,6 +229,25 @@ func (r *reader) readGoal(f fenceBlock) {
 	if len(g.Conditions) == 0 {
 		r.problem(f.at, i18n.Text("fix.empty-goal"))
 	}
+}
+
+// constraint parses "PREDICATE | en: … | zh: …" and returns the predicate. The text, which is optional, is shown when
+// the constraint fails.
+func (r *reader) constraint(l Line) Line {
+	for _, lang := range i18n.Langs() {
+		at := strings.Index(l.Text, "| "+lang.Tag()+":")
+		if at < 0 {
+			continue
+		}
+		o := Option{LineNumber: l.LineNumber}
+		r.shortOption(&o, l.Text[at:], nil)
+		if r.step.Goal.Reasons == nil {
+			r.step.Goal.Reasons = map[int]i18n.String{}
+		}
+		r.step.Goal.Reasons[l.LineNumber] = o.Reason
+		return Line{strings.TrimSpace(l.Text[:at]), l.LineNumber}
+	}
+	return l
 }
 
 // amount parses a number with an optional unit, such as "60 ticks".

@@ -112,6 +112,9 @@ func (j *evaluator) rules(step *Step, run *stepRun, prog *stepProgram) {
 	fail := func(line int, key string, what any) {
 		words := i18n.Text(key)
 		text := locale.Build(func(l i18n.Lang) string { return words.With(l, "what", what) })
+		if reason := g.Reasons[line]; !reason.Empty() {
+			text = reason
+		}
 		run.failure = Failure{Text: text, Line: line, event: j.p.Session().Pos()}
 	}
 	for i, c := range prog.never {

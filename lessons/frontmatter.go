@@ -92,6 +92,7 @@ func (r *reader) fields(m *ast.MappingNode, above int, what i18n.String, known [
 
 var metaKeys = []string{
 	"id", "title", "kind", "form", "minutes", "needs", "lesson", "covers", "clients", "ports", "scene", "view",
+	"subtitle", "terms", "reading",
 }
 
 var (
@@ -112,6 +113,14 @@ func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 			l.ID = r.matching(f, lessonID, i18n.Text("form.id"))
 		case "title":
 			l.Title, l.TitleLine = r.title(f, above), f.at
+		case "subtitle":
+			langs := r.langs
+			l.Subtitle = r.title(f, above)
+			r.langs = langs
+		case "terms":
+			l.Terms = r.terms(f, above)
+		case "reading":
+			l.Reading = r.reading(f, above)
 		case "kind":
 			l.Kind = r.oneOf(f, kinds)
 		case "form":
@@ -227,7 +236,7 @@ func (r *reader) rules(f field, above int) []string {
 func (r *reader) viewField(f field, above int) View {
 	m, ok := f.value.(*ast.MappingNode)
 	if !ok {
-		r.problem(f.at, i18n.Text("fix.form"), "key", f.key, "form", "{ focus: [lanes, logs] }")
+		r.problem(f.at, i18n.Text("fix.form"), "key", f.key, "form", "{ show: cluster, layers: [log] }")
 		return View{}
 	}
 	return r.view(m, above)
@@ -235,8 +244,19 @@ func (r *reader) viewField(f field, above int) View {
 
 func (r *reader) view(m *ast.MappingNode, above int) View {
 	var v View
-	for _, f := range r.fields(m, above, i18n.Text("part.view-field"), []string{"focus", "zoom"}) {
+	known := []string{"show", "member", "layers", "focus", "zoom"}
+	for _, f := range r.fields(m, above, i18n.Text("part.view-field"), known) {
 		switch f.key {
+		case "show":
+			v.Focus = []string{r.pane(Line{r.word(f), f.at})}
+		case "member":
+			v.Member = r.member(f)
+		case "layers":
+			v.Layers = []string{}
+			for _, l := range r.list(f, above, i18n.Text("form.layers")) {
+				r.need(slices.Contains(cue.Layers(), l.Text), l.LineNumber, unlisted(i18n.Text("part.layer"), l.Text, cue.Layers()))
+				v.Layers = append(v.Layers, l.Text)
+			}
 		case "focus":
 			for _, l := range r.list(f, above, i18n.Text("form.panes")) {
 				v.Focus = append(v.Focus, r.pane(l))

@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons/i18n"
+	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/raft"
 )
 
@@ -19,9 +20,10 @@ type Lesson struct {
 	File          string // file name as given to Parse, used in errors
 	ID            string // for example, "election"
 	Title         i18n.String
-	TitleLine     int    // line number of the title
-	Kind          string // KindLesson, KindChallenge or KindDemo
-	ExerciseType  string // predominant type of exercise; the variable forms lists the valid values
+	Subtitle      i18n.String // optional
+	TitleLine     int         // line number of the title
+	Kind          string      // KindLesson, KindChallenge or KindDemo
+	ExerciseType  string      // predominant type of exercise; the variable forms lists the valid values
 	Minutes       int
 	Prerequisites []Line     // IDs of prerequisite lessons
 	NextLesson    string     // for a demo, ID of the lesson that it introduces
@@ -31,9 +33,11 @@ type Lesson struct {
 	BuiltIn       bool       // whether the lesson is embedded in the program, and therefore trusted
 	Scene         Scene
 	View          View
-	Goal          i18n.String // learning objective
-	End           i18n.String // closing summary and follow-up question
-	InPractice    i18n.String // the equivalent command, flag or metric in a real etcd
+	Goal          i18n.String         // learning objective
+	End           i18n.String         // closing summary and follow-up question
+	InPractice    i18n.String         // the equivalent command, flag or metric in a real etcd
+	Terms         []*glossary.Concept // terms that the lesson introduces
+	Reading       []Reference
 	Steps         []Step
 	Review        []Question // questions for spaced repetition
 }
@@ -67,6 +71,9 @@ type Scene struct {
 type View struct {
 	Focus []string // names of views, as in the show command; the first is shown
 	Zoom  string   // a view that takes precedence over Focus, or ""
+
+	Member raft.ID  // member whose internals are shown, or 0 for the leader
+	Layers []string // names of the layers to draw, as in cue.Layers; nil for all
 }
 
 // Step is one section of a lesson. It consists of a prelude, a question, an action or observation, and an explanation.
@@ -94,6 +101,9 @@ type Step struct {
 	Allow      []Line   // permitted commands; empty permits all
 	Deny       []Line   // forbidden commands
 	Scene      *Scene   // if not nil, the step starts a new simulation
+
+	Highlights      []Highlight // what the text and the question are about
+	HighlightsAfter []Highlight // what the explanation is about; nil keeps Highlights
 }
 
 // WatchOnly reports whether the step requires no action from the learner.
@@ -139,6 +149,8 @@ type Goal struct {
 	Within      int    // time limit in ticks, or 0 for none (Verify then applies DefaultTicks)
 	Budget      int    // maximum number of fault commands, or -1 for no limit
 	MinCommands int    // fewest commands known to reach the goal, or 0
+
+	Reasons map[int]i18n.String // what to say if a Keep or Never line fails, by line number
 }
 
 // HintKind specifies what triggers a hint.

@@ -3,7 +3,6 @@ package lessons
 import (
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"etcdscope/lessons/i18n"
 )
@@ -14,22 +13,25 @@ type lengthLimit struct {
 }
 
 var (
-	textLimit       = lengthLimit{2, 30, 55}
-	taskLimit       = lengthLimit{1, 16, 28}
-	questionLimit   = lengthLimit{1, 16, 30}
-	optionLimit     = lengthLimit{1, 9, 18}
-	reasonLimit     = lengthLimit{2, 18, 34}
-	cardLimit       = lengthLimit{3, 40, 70}
+	textLimit       = lengthLimit{3, 38, 65}
+	taskLimit       = lengthLimit{1, 18, 32}
+	questionLimit   = lengthLimit{1, 18, 32}
+	optionLimit     = lengthLimit{1, 10, 20}
+	reasonLimit     = lengthLimit{2, 20, 36}
+	cardLimit       = lengthLimit{4, 55, 95}
 	titleLimit      = lengthLimit{1, 10, 18} // title of a demo
 	conclusionLimit = lengthLimit{2, 28, 50}
 	segmentLimit    = lengthLimit{2, 20, 36}
 )
 
-// maxLetters is the maximum width of a lesson title in columns. A Chinese character takes two.
-const maxLetters = 28
+// Maximum widths in columns. A Chinese character takes two.
+const (
+	maxTitle    = 32
+	maxSubtitle = 40
+)
 
 // maxSteps is the maximum number of steps in a lesson.
-const maxSteps = 5
+const maxSteps = 6
 
 // belittling lists words that imply a task is easy, which discourages learners who find it hard.
 var belittling = strings.Split(strings.Join(pair("fix.belittling"), ", "), ", ")
@@ -84,8 +86,11 @@ func (w *linter) title(l *Lesson) {
 	for _, t := range []struct {
 		text string
 		most int
-	}{{l.Title[i18n.English], maxLetters}, {l.Title[i18n.Chinese], maxLetters / 2}} {
-		if n := utf8.RuneCountInString(t.text); n > t.most {
+	}{
+		{l.Title[i18n.English], maxTitle}, {l.Title[i18n.Chinese], maxTitle},
+		{l.Subtitle[i18n.English], maxSubtitle}, {l.Subtitle[i18n.Chinese], maxSubtitle},
+	} {
+		if n := len([]rune(t.text)) + chinese(t.text); n > t.most {
 			w.problem(l.TitleLine, i18n.Text("fix.long-title"), "title", t.text, "n", n, "of", t.most)
 		}
 	}

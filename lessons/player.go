@@ -428,11 +428,14 @@ func (p *Player) ShowSolution() error {
 	return p.runLines(step.Solution)
 }
 
+// ErrNoChoices is returned by Choose if the step offers no choices.
+var ErrNoChoices error = localizedError{i18n.Text("lesson-page.nothing-to-choose")}
+
 // Choose runs the step's choice with the given letter.
 func (p *Player) Choose(option string) error {
 	step, run, _, ok := p.step()
 	if !ok || len(step.Choices) == 0 {
-		return &errdefs.CommandError{Reason: errdefs.NothingToUndoInStep}
+		return ErrNoChoices
 	}
 	for i, c := range step.Choices {
 		if letter(i) != option {

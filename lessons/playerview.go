@@ -1,7 +1,9 @@
 package lessons
 
 import (
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons/i18n"
+	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/raft"
 )
 
@@ -43,6 +45,16 @@ type PlayerView struct {
 	Finished                  bool        // whether all steps are complete
 	End                       i18n.String // see Lesson.End
 	InPractice                i18n.String // see Lesson.InPractice
+
+	Subtitle i18n.String
+	Terms    []*glossary.Concept // see Lesson.Terms
+	Reading  []Reference
+
+	Member     raft.ID         // see View.Member
+	Layers     []string        // see View.Layers
+	Highlights []cue.Highlight // what the text on display is about
+
+	FaultsUsed, Budget int // faults injected in this step, and their limit; Budget is 0 if there is none
 }
 
 // Condition is one line of the goal.
@@ -82,11 +94,11 @@ func (p *Player) View() PlayerView {
 	l := p.lesson
 	v := PlayerView{
 		ID: l.ID, Title: l.Title, Objective: l.Goal, Kind: l.Kind, Step: p.at + 1, Steps: len(l.Steps),
-		End: l.End, InPractice: l.InPractice,
+		End: l.End, InPractice: l.InPractice, Subtitle: l.Subtitle, Terms: l.Terms, Reading: l.Reading,
 		Client: p.stage().scene.Client, Writes: p.stage().scene.Writes, Finished: p.at == len(l.Steps),
 	}
 	look := p.look()
-	v.Focus, v.Zoom = look.Focus, look.Zoom
+	v.Focus, v.Zoom, v.Member, v.Layers = look.Focus, look.Zoom, look.Member, look.Layers
 	if n := len(l.Steps); p.at == n && n > 0 { // keep the outcome of the last step visible
 		v.conclude(&l.Steps[n-1], &p.runs[n-1])
 	}
@@ -96,6 +108,14 @@ func (p *Player) View() PlayerView {
 	}
 	v.conclude(step, run)
 	v.StepID, v.Text, v.Do, v.Note = step.ID, step.Text, step.Do, step.Note
+	v.FaultsUsed, v.Budget = p.Session().FaultCount(), max(step.Goal.Budget, 0)
+	highlights := step.Highlights
+	if run.met && step.HighlightsAfter != nil {
+		highlights = step.HighlightsAfter
+	}
+	for _, h := range highlights {
+		v.Highlights = append(v.Highlights, h.Highlight)
+	}
 	v.ShellLine = p.shellLine(step, run)
 	v.Links, v.Pause, v.GoalMet, v.Failure = step.Links, step.Pause, run.met, run.failure
 	if v.CanUndoChoice = len(run.chosen) > 0; v.CanUndoChoice {
@@ -131,6 +151,11 @@ func (p *Player) View() PlayerView {
 // AwaitsChoice reports whether the learner has made a prediction and must now make a choice to test it.
 func (v *PlayerView) AwaitsChoice() bool {
 	return v.Question != nil && v.Question.Answer != "" && len(v.Choices) > 0 && !v.CanUndoChoice && !v.GoalMet
+}
+
+// FellShort reports whether the learner has acted in this step without reaching its goal.
+func (v *PlayerView) FellShort() bool {
+	return !v.GoalMet && !v.Finished && v.ShellLine == "" && (v.CanUndoChoice || v.CommandsUsed > 0)
 }
 
 // Explanations returns the explanations of the completed steps, newest first.
@@ -192,4 +217,4 @@ func (v *PlayerView) AwaitsText() bool {
 }
 
 // Screen returns the name of the view that the step displays, as accepted by the show command.
-func (v *PlayerView) Screen() string { return View{v.Focus, v.Zoom}.Screen() }
+func (v *PlayerView) Screen() string { return View{Focus: v.Focus, Zoom: v.Zoom}.Screen() }

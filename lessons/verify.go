@@ -51,7 +51,10 @@ func (r Report) In(l i18n.Lang) string {
 // the start and true after the solution, that the prediction and observations then hold, that each mistake misses the
 // goal and triggers its hint, that no invariant is violated unexpectedly, and that replaying the step reproduces the
 // same state.
-func Verify(files fs.FS, names []string) Report {
+func Verify(files fs.FS, names []string) Report { return VerifyPictures(files, names, nil) }
+
+// VerifyPictures is like Verify, but also checks with locate that everything highlighted is drawn.
+func VerifyPictures(files fs.FS, names []string, locate Locator) Report {
 	var r Report
 	var lessons []*Lesson
 	for _, name := range names {
@@ -73,7 +76,7 @@ func Verify(files fs.FS, names []string) Report {
 			r.Problems = append(r.Problems, problems...)
 			continue
 		}
-		r.play(l)
+		r.play(l, locate)
 	}
 	r.Problems = r.Problems.sorted()
 	return r
@@ -155,19 +158,21 @@ func reaches(needs map[string][]Line, from, to string, path []string) bool {
 type verifier struct {
 	lesson   *Lesson
 	player   *Player
+	locate   Locator // may be nil
 	verified LessonStats
 	loose    int64 // ticks used by steps without their own limit
 	breaks   bool  // whether the lesson has violated an invariant on purpose in this session
 	problems Problems
 }
 
-func (r *Report) play(l *Lesson) {
+func (r *Report) play(l *Lesson, locate Locator) {
 	p, err := New(l, session.Options{})
 	if err != nil {
 		r.add(l.File, err)
 		return
 	}
 	h := &verifier{lesson: l, player: p, verified: LessonStats{ID: l.ID, File: l.File, Steps: len(l.Steps)}}
+	h.locate = locate
 	err = h.steps()
 	if closing := p.Close(); err == nil {
 		err = closing
@@ -214,6 +219,7 @@ func (h *verifier) step(step *Step, i int) (bool, error) {
 	if !step.WatchOnly() && (run.met || allTrue(run.conditions)) {
 		h.problem(step.Goal.LineNumber, i18n.Text("fix.holds-before"), "step", step.ID)
 	}
+	h.drawn(step, step.Highlights)
 	for m := range step.Mistakes {
 		if err := h.mistake(step, &step.Mistakes[m], run); err != nil {
 			return false, err
@@ -224,6 +230,7 @@ func (h *verifier) step(step *Step, i int) (bool, error) {
 		return false, nil
 	}
 	h.outcome(step, run, i)
+	h.drawn(step, step.HighlightsAfter)
 	return true, h.again(step, run, start)
 }
 

@@ -6,7 +6,6 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
-	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/screen"
 	"etcdscope/tui/view"
@@ -98,10 +97,11 @@ func (c *composer) deviation(width int) string {
 		d.DisabledRules = slices.DeleteFunc(d.DisabledRules,
 			func(rule string) bool { return left.On(rule) || right.On(rule) })
 	}
+	describe := c.mode.traits().player.Deviation
 	for n := len(d.DisabledRules); n > 1; n-- {
-		if text := i18n.Deviation(c.look.lang, d, n); frame.Width(text) <= width {
+		if text := describe(c.look.lang, d, n); frame.Width(text) <= width {
 			return text
 		}
 	}
-	return i18n.Deviation(c.look.lang, d, 1)
+	return describe(c.look.lang, d, 1)
 }

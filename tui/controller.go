@@ -6,6 +6,7 @@ import (
 	"etcdscope/cluster/predicate"
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -113,6 +114,8 @@ type mode interface {
 
 // traits are the properties in which a mode differs from free play.
 type traits struct {
+	player *lessons.Player // the lesson or demo being played, or nil
+
 	home       bool // the menu is part of the screen, and the cluster is only a backdrop
 	guided     bool // the mode has its own text and counts the user's commands
 	servesGRPC bool // the user acts through etcdctl in another terminal

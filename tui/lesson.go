@@ -249,7 +249,9 @@ func (l *lessonMode) undoChoice() bool {
 	return undone
 }
 
-func (l *lessonMode) traits() traits                { return traits{guided: true, servesGRPC: l.usesGRPC()} }
+func (l *lessonMode) traits() traits {
+	return traits{player: l.player, guided: true, servesGRPC: l.usesGRPC()}
+}
 func (l *lessonMode) leaveHome()                    {}
 func (l *lessonMode) showResult(*command.Call) bool { return false }
 func (l *lessonMode) lessonTitle() string           { return l.player.Lesson().Title.In(l.app.look.lang) }

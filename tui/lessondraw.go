@@ -3,6 +3,7 @@ package tui
 import (
 	"slices"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
@@ -27,6 +28,12 @@ func (l *lessonMode) decorate(in *screen.Input) {
 	for _, name := range v.Hidden {
 		in.Hidden |= coveredLayers[name]
 	}
+	if a.display.main.Current() == cue.ViewOf(v.Screen()) {
+		lessonpage.Direct(&in.Input, &v)
+	}
+	if a.Playing() && v.GoalMet { // they would reveal the outcome
+		in.Highlights = nil
+	}
 	prompt := func(headline, text string) {
 		in.Cue = &screen.Cue{Narration: i18n.Narration{Headline: headline, Text: text}, Neutral: true}
 	}
@@ -43,6 +50,9 @@ func (l *lessonMode) decorate(in *screen.Input) {
 		prompt(a.look.t("screen.your-bet"), v.Question.Text.In(in.Lang))
 	case len(v.Choices) > 0 && !v.CanUndoChoice && !v.GoalMet:
 		prompt(a.look.t("screen.your-move"), a.look.t("screen.choose"))
+	case v.FellShort() && in.Paused: // a green banner would look like success
+		prompt(a.look.t("lesson-page.not-yet-headline"), "")
+		in.Cue.KeepText = true
 	case v.ShellLine != "" && v.CommandsUsed == 0:
 		prompt(a.look.t("screen.your-move"), a.look.t("screen.waits-for-line"))
 	}
@@ -100,6 +110,9 @@ func (l *lessonMode) texts() []string {
 	texts := []string{v.Text.In(lang)}
 	if v.Question != nil {
 		texts = append(texts, v.Question.Text.In(lang))
+	}
+	if v.Finished {
+		texts = append(texts, v.TermList(lang))
 	}
 	return append(texts, v.Do.In(lang))
 }

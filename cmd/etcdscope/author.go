@@ -15,6 +15,7 @@ import (
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/lessonpage"
 	"etcdscope/tui/settings"
 )
 
@@ -131,14 +132,14 @@ func (a *app) lessonNew() *cobra.Command {
 // verify verifies the named lesson files, or the built-in course if there are none.
 func verify(names []string) (lessons.Report, error) {
 	if len(names) == 0 {
-		return lessons.Verify(lessons.CourseFS(), lessons.CourseNames()), nil
+		return lessons.VerifyPictures(lessons.CourseFS(), lessons.CourseNames(), lessonpage.Locate), nil
 	}
 	for _, name := range names {
 		if _, err := os.Stat(name); err != nil {
 			return lessons.Report{}, readError(name, err)
 		}
 	}
-	return lessons.Verify(osFS{}, names), nil
+	return lessons.VerifyPictures(osFS{}, names, lessonpage.Locate), nil
 }
 
 func (a *app) lessonTrace() *cobra.Command {

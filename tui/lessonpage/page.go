@@ -49,6 +49,9 @@ func Title(v *lessons.PlayerView, m Style) string {
 // New returns the page for the lesson state v.
 func New(v *lessons.PlayerView, s Style) *Page {
 	n := &Page{Style: s}
+	if v.Step == 1 && !v.GoalMet {
+		n.add(rankOldHint, screentext.Faint, v.Subtitle.In(s.Lang))
+	}
 	switch {
 	case v.Finished:
 		n.end(v)
@@ -129,7 +132,12 @@ func (n *Page) addTask(v *lessons.PlayerView) {
 		n.mark(rankEssential, screentext.Strong, c.Letter, c.Text.In(n.Lang))
 		n.blocks[len(n.blocks)-1].gap = i == 0
 	}
-	if v.MinCommands > 0 {
+	if v.FellShort() && n.Detached { // elsewhere the banner says it
+		n.add(rankEssential, screentext.Warning, n.text("lesson-page.not-yet"))
+	}
+	if v.Budget > 0 {
+		n.add(rankText, screentext.Faint, n.text("lesson-page.budget", "used", v.FaultsUsed, "budget", v.Budget))
+	} else if v.MinCommands > 0 {
 		n.add(rankCount, screentext.Faint, n.text("lesson-page.moves", "used", v.CommandsUsed, "par", v.MinCommands))
 	}
 	for i, h := range v.Hints {
@@ -206,16 +214,27 @@ func (n *Page) sentence(answer, reason string) string {
 	return answer + n.text("lesson-page.behind-word") + reason
 }
 
-// end adds the lesson's summary and the keys to continue.
+// end adds the lesson's summary, terms and references, and the keys to continue.
 func (n *Page) end(v *lessons.PlayerView) {
 	n.add(rankEssential, screentext.Plain, v.End.In(n.Lang))
+	if terms := v.TermList(n.Lang); terms != "" {
+		n.add(rankText, screentext.Strong, n.text("lesson-page.terms", "terms", terms))
+		n.key(rankCount, screentext.Faint, "g", n.text("lesson-page.define"))
+	}
+	if !v.InPractice.Empty() {
+		n.add(rankQuestion, screentext.Hint, n.text("lesson-page.with-etcd")+v.InPractice.In(n.Lang))
+	}
+	if len(v.Reading) > 0 {
+		lines := []string{n.text("lesson-page.read-on")}
+		for _, r := range v.Reading {
+			lines = append(lines, "· "+r.Title.In(n.Lang))
+		}
+		n.add(rankText, screentext.Faint, strings.Join(lines, "\n"))
+	}
 	if n.NextTitle != "" {
 		n.key(rankEssential, screentext.Strong, "enter", n.NextTitle)
 	}
 	n.key(rankCount, screentext.Faint, "o", n.text("lesson-page.all-lessons"))
-	if !v.InPractice.Empty() {
-		n.add(rankText, screentext.Hint, n.text("lesson-page.with-etcd")+v.InPractice.In(n.Lang))
-	}
 }
 
 // FailureMessage returns a message that explains why the step can no longer succeed and how to retry.

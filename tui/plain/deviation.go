@@ -2,7 +2,6 @@ package plain
 
 import (
 	"etcdscope/lessons/explain"
-	"etcdscope/lessons/i18n"
 )
 
 // maxListedRules is the maximum number of disabled rules that are listed.
@@ -10,7 +9,7 @@ const maxListedRules = 2
 
 // reportDeviation prints how the configuration deviates from etcd, if that has changed.
 func (t *repl) reportDeviation() {
-	now := i18n.Deviation(t.lang(), explain.DeviationFromEtcd(t.s.View()), maxListedRules)
+	now := t.lesson.Deviation(t.lang(), explain.DeviationFromEtcd(t.s.View()), maxListedRules)
 	if now != t.deviation && now != "" {
 		t.print(now)
 	}

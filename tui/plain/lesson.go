@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/api"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
 )
 
 // openLesson starts the lesson with the given ID, or the next lesson if id is empty. The ID "list" lists the lessons.
@@ -52,6 +53,7 @@ func (t *repl) startLesson(l *lessons.Lesson, step string) {
 	t.printError(p.Resume(step))
 	v := p.View()
 	t.print(v.Title.In(t.opt.Lang))
+	t.paragraph("", v.Subtitle)
 	t.say("plain.status-tells")
 	t.enterStep()
 }
@@ -81,13 +83,14 @@ func (t *repl) printStep() {
 	v := t.lesson.View()
 	switch {
 	case v.Finished:
-		t.paragraph("", v.End)
+		t.printEnd(&v)
 		t.say("plain.lesson-over")
 		return
 	case v.Steps > 1:
 		t.say("plain.step", "step", v.Step, "steps", v.Steps)
 	}
 	t.paragraph("", v.Text)
+	t.printHighlights(&v)
 	t.question(&v)
 	t.task(&v)
 	for _, h := range v.Hints {
@@ -102,12 +105,45 @@ func (t *repl) printStep() {
 	}
 }
 
+// printEnd prints the lesson's summary, the definitions of its terms, and its references.
+func (t *repl) printEnd(v *lessons.PlayerView) {
+	t.paragraph("", v.End)
+	for _, c := range v.Terms {
+		t.print(c.In(t.lang()).Word + ": " + c.In(t.lang()).Definition)
+	}
+	t.paragraph(t.text("lesson-page.with-etcd"), v.InPractice)
+	if len(v.Reading) > 0 {
+		t.say("lesson-page.read-on")
+	}
+	for _, r := range v.Reading {
+		t.print("  " + r.Title.In(t.lang()) + ", " + r.URL)
+	}
+}
+
+// printHighlights names what the step highlights, and the view that describes it.
+func (t *repl) printHighlights(v *lessons.PlayerView) {
+	var items []string
+	for _, h := range t.lesson.Lesson().Steps[v.Step-1].Highlights {
+		items = append(items, h.Source.Text)
+	}
+	if len(items) > 0 && len(v.Hidden) == 0 {
+		name := v.Screen()
+		if v.Member != raft.None {
+			name += " " + i18n.Member(v.Member)
+		}
+		t.say("lesson-page.shown", "items", strings.Join(slices.Compact(items), ", "), "view", name)
+	}
+}
+
 // task prints the step's task and choices.
 func (t *repl) task(v *lessons.PlayerView) {
 	if v.Waiting || v.GoalMet {
 		return
 	}
 	t.paragraph(t.text("plain.do"), v.Do)
+	if v.Budget > 0 {
+		t.say("lesson-page.budget", "used", v.FaultsUsed, "budget", v.Budget)
+	}
 	t.shellLine(v)
 	for _, c := range v.Choices {
 		t.paragraph("  "+c.Letter+") ", c.Text)
@@ -268,6 +304,7 @@ func (t *repl) pickAction(letter string) {
 	t.record()
 	t.afterMove()
 	if v := t.lesson.View(); !v.GoalMet {
+		t.say("lesson-page.not-yet")
 		t.printNewHints(&v, known)
 		t.task(&v)
 	}

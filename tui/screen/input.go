@@ -39,6 +39,7 @@ type Status struct {
 type Cue struct {
 	Narration     i18n.Narration     // replaces the banner's text; if only Text is set, the headline is kept
 	Situation     *explain.Situation // situation that determines the colors and the tally; nil for the current one
+	KeepText      bool               // whether Narration replaces only the headline
 	Solid         bool               // whether to draw a solid band, as for a decisive event
 	Neutral       bool               // whether to use a neutral color that does not reveal a quiz answer
 	HighlightKeys bool               // whether to emphasize the key names in the sentence

@@ -93,7 +93,7 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 	}
 	s.Update(in)
 	s.prefetch(in)
-	in.Targets = in.Targets[:0]
+	in.Targets, in.Areas = in.Targets[:0], in.Areas[:0]
 	f.PushClip(r)
 	defer f.PopClip()
 	padded := r.H >= paddedHeight
@@ -117,11 +117,16 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 		r, panel = r.SplitLeft(r.W - inspector.Width)
 	}
 	s.drawViews(f, r, in)
+	in.DrawHighlights(f, r)
 	if !side.Empty() {
 		in.Side(f, side)
 	}
 	if s.inspecting {
 		s.inspector.Draw(f, panel, &in.Input)
+	} else if object, ok := in.Inspected(); ok && in.Paused {
+		inspected := in.Input
+		inspected.Selection = object
+		s.inspector.Draw(f, panel, &inspected)
 	}
 }
 

@@ -71,6 +71,8 @@ func (b *banner) withCue(cue *Cue) i18n.Narration {
 	switch {
 	case cue == nil || cue.Narration == i18n.Narration{}:
 		return b.words
+	case cue.KeepText:
+		return i18n.Narration{Headline: cue.Narration.Headline, Text: b.words.Text, Reason: b.words.Reason}
 	case cue.Narration.Name == "" && cue.Narration.Headline == "":
 		words := b.words
 		words.Text, words.Reason = cue.Narration.Text, ""

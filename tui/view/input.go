@@ -1,6 +1,7 @@
 package view
 
 import (
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
@@ -50,6 +51,9 @@ type Input struct {
 	LargeLogs  bool    // whether a lesson asks for the enlarged Raft logs
 
 	Targets []Target // selectable areas drawn in this frame; the caller truncates the slice before Draw
+
+	Highlights []cue.Highlight // what a lesson's text is about; see DrawHighlights
+	Areas      []Area          // other areas drawn in this frame, if there are highlights; truncated like Targets
 }
 
 // T returns the catalog message with the given key in the input's language. The arguments are pairs of a placeholder

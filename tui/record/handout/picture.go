@@ -14,9 +14,9 @@ import (
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/lessonpage"
 	"etcdscope/tui/record"
 	"etcdscope/tui/theme"
-	"etcdscope/tui/view"
 	"etcdscope/tui/view/views"
 )
 
@@ -26,18 +26,15 @@ const pictureW, pictureH = 80, 24
 // addState adds the current state of the cluster, as an image and as a table.
 func (w *writer) addState(p *lessons.Player) {
 	s, here := p.Session(), &w.parts[len(w.parts)-1]
-	here.before += w.deviationNote(s.View())
+	here.before += w.deviationNote(p)
 	th, _ := theme.Named("light") // this theme always exists
 	lesson := p.View()
 	name := lesson.Screen()
-	in := &view.Input{
-		Instant: explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true},
-		End:     s.End(), Oldest: s.Oldest(), Theme: &th, Lang: w.Lang, Names: w.lesson.Clients,
-		ReducedMotion: true, LargeLogs: name == cue.Logs,
-	}
-	in.UpdateSituation(new(explain.Reader))
+	in := lessonpage.Input(p, &th, w.Lang)
+	in.ReducedMotion = true
 	f := frame.New(pictureW, pictureH)
 	views.Named(cue.ViewOf(name)).Draw(f, f.Bounds(), in)
+	in.DrawHighlights(f, f.Bounds())
 	var rows [][]string
 	switch {
 	case cue.ViewOf(name) == cue.Revisions:
@@ -54,9 +51,9 @@ func (w *writer) addState(p *lessons.Player) {
 
 // deviationNote returns a note on how the lesson's configuration deviates from etcd, or "" if that has not changed
 // since the previous note.
-func (w *writer) deviationNote(v *state.View) string {
-	before := w.deviation
-	w.deviation = i18n.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off))
+func (w *writer) deviationNote(p *lessons.Player) string {
+	before, v := w.deviation, p.Session().View()
+	w.deviation = p.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off))
 	if w.deviation == before || w.deviation == "" {
 		return ""
 	}

@@ -43,6 +43,9 @@ func (w *writer) take() string {
 // head writes the title, the teacher's note or a blank for the student's name, and the goal.
 func (w *writer) head() {
 	w.paragraph("# %s", escape(w.title))
+	if !w.lesson.Subtitle.Empty() {
+		w.paragraph("*%s*", w.lessonText(w.lesson.Subtitle))
+	}
 	if w.Answers {
 		w.paragraph("%s", w.label(i18n.Text("handout.for-teachers")))
 	} else {
@@ -170,6 +173,21 @@ func (w *writer) solution(s *lessons.Step) {
 	w.text.WriteString("\n")
 }
 
+// reference writes the definitions of the lesson's terms and where to read on.
+func (w *writer) reference() {
+	if len(w.lesson.Terms)+len(w.lesson.Reading) == 0 {
+		return
+	}
+	w.paragraph("## %s", w.label(i18n.Text("lesson-page.read-on")))
+	for _, c := range w.lesson.Terms {
+		w.paragraph("**%s**: %s", escape(c.In(w.Lang).Word), escape(c.In(w.Lang).Definition))
+	}
+	for _, r := range w.lesson.Reading {
+		w.paragraph("%s, %s", w.lessonText(r.Title), escape(r.URL))
+	}
+	w.parts = append(w.parts, part{before: w.take()})
+}
+
 // end writes the summary for the teacher, the homework and the review questions.
 func (w *writer) end() {
 	if w.Answers {
@@ -181,6 +199,7 @@ func (w *writer) end() {
 		w.paragraph("%s", w.lessonText(w.lesson.InPractice))
 		w.parts = append(w.parts, part{before: w.take()})
 	}
+	w.reference()
 	for i := range w.lesson.Review {
 		if i == 0 {
 			w.paragraph("## %s", w.label(i18n.Text("handout.later")))

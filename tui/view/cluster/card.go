@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
@@ -149,6 +150,9 @@ func (p *painter) drawCard(r frame.Rect, m *state.MemberView, faults []problem) 
 	switch {
 	case inside.H > 1 && c.detail.text != "":
 		p.pill(inside.Row(1), c.detail.style, c.detail.text)
+		if c.fill == p.c.Leader.Solid && p.in.Shows(view.Log) {
+			p.in.AddArea(inside.Row(1), cue.PartCommit, m.ID)
+		}
 	case inside.H > 1:
 		p.drawTimer(inside.Row(1).Inset(1, 0), m, c.hue, true)
 	case c.badge.text != "":
@@ -166,7 +170,9 @@ func (p *painter) drawCard(r frame.Rect, m *state.MemberView, faults []problem) 
 func (p *painter) drawTerm(r frame.Rect, m *state.MemberView, style frame.Style) {
 	if (m.Raft.Term > 0 || m.Up) && !p.in.Beginner {
 		long := " " + p.in.T("view.cluster.term", "term", number(m.Raft.Term)) + " "
-		p.f.TextIn(r, frame.Right, style, fitting(r.W, long, " "+shortTerm(m.Raft.Term)+" ", shortTerm(m.Raft.Term)))
+		text := fitting(r.W, long, " "+shortTerm(m.Raft.Term)+" ", shortTerm(m.Raft.Term))
+		p.f.TextIn(r, frame.Right, style, text)
+		p.in.AddArea(indent(r, r.W-frame.Width(text)), cue.PartTerm, m.ID)
 	}
 }
 
@@ -176,6 +182,7 @@ func (p *painter) drawTimer(r frame.Rect, m *state.MemberView, hue theme.Hue, la
 	if !runs || p.in.HideTimers && !p.in.PickMember {
 		return
 	}
+	whole := r
 	if labeled {
 		r = indent(r, p.line(r, span{p.in.T("view.cluster.card.timer") + " ", p.c.Dim})-r.X)
 	}
@@ -184,6 +191,10 @@ func (p *painter) drawTimer(r frame.Rect, m *state.MemberView, hue theme.Hue, la
 		return
 	}
 	p.drawBar(r, left, m.Raft.Timeout, hue)
+	if labeled { // an inverted bar would be hard to read
+		whole.W -= r.W
+	}
+	p.in.AddArea(whole, cue.PartTimer, m.ID)
 }
 
 // drawBar draws a countdown that turns orange shortly before it ends.
@@ -231,6 +242,7 @@ func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 		return
 	} else if left, ok := p.decisiveTimer(m); ok {
 		p.pill(r.Row(1), bold(style), fitting(r.W, p.in.T("view.cluster.card.time-left", "time", left), left))
+		p.in.AddArea(r.Row(1), cue.PartTimer, m.ID)
 		return
 	}
 	p.pill(r.Row(1), bold(style), c.title(r.W))

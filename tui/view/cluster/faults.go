@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -122,5 +123,6 @@ func (p *painter) drawFaultLine(r frame.Rect, faults []problem) {
 	if rest := len(faults) - len(shown); rest > 0 {
 		text += "+" + number(rest) + " "
 	}
-	p.line(r, span{text, p.c.Candidate.Text})
+	r.W = p.line(r, span{text, p.c.Candidate.Text}) - r.X
+	p.in.AddArea(r, cue.PartFaults, raft.None)
 }

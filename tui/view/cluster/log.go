@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/state"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -26,6 +27,7 @@ func (t *table) drawLogs() {
 		used |= t.drawLog(t.cell(r, i), m, columns)
 	}
 	t.f.PopClip()
+	t.addAreas(r, cue.PartLog)
 
 	t.drawLogTitle(columns)
 	if faults := t.faults(); t.listsFaults && len(faults) > 0 {
@@ -47,7 +49,11 @@ func (t *table) drawLogTitle(columns []logColumn) {
 	}
 	if i := index(t.logs.committed); t.logs.committed > 0 {
 		text := fitting(t.log.W-spansWidth(title)-2, t.in.T("view.cluster.log.committed", "index", i), "commit "+i, "✓"+i)
-		title = append(title, span{"· ", t.c.Dim}, span{text + " ", t.c.Committed.Text})
+		title = append(title, span{"· ", t.c.Dim})
+		at := indent(titleRow(t.log), spansWidth(title)-1)
+		at.W = min(at.W, frame.Width(text))
+		t.in.AddArea(at, cue.PartCommit, raft.None)
+		title = append(title, span{text + " ", t.c.Committed.Text})
 	}
 	if text := "· " + t.in.T("view.cluster.log.older", "n", number(older)) + " "; older > 0 {
 		if spansWidth(title)+frame.Width(text) <= t.log.W {
@@ -164,6 +170,7 @@ func (t *table) drawProgress(r frame.Rect, lead *state.MemberView) {
 		if p.ID != lead.ID && int(p.ID) <= len(t.in.View.Members) {
 			t.f.TextIn(t.cell(match, int(p.ID)-1), frame.Right, t.c.Text, number(p.Match))
 			t.f.TextIn(t.cell(next, int(p.ID)-1), frame.Right, t.c.Text, number(p.Next))
+			t.in.AddArea(t.cell(r, int(p.ID)-1), cue.PartProgress, p.ID)
 		}
 	}
 }

@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"etcdscope/cluster/command/cue"
+	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
 	"etcdscope/tui/view"
@@ -9,6 +11,7 @@ import (
 // drawPanel draws the current request or election. If r has only one or two rows, it draws just the quorum count.
 func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 	title, hue := p.panelTitle(min(r.W-8, 40))
+	p.in.AddArea(r, cue.PartPanel, raft.None)
 	switch {
 	case p.in.Beginner && p.in.Projector && r.H > len(p.in.View.Members):
 		p.drawNovicePanel(r.Inset(2, 0))

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/state"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
@@ -40,6 +41,15 @@ func (p *painter) newTable(l *layout) *table {
 	wal, mvcc, watch := columnWidths(l.table.W)
 	if l.enlarged && (p.in.LargeLogs || p.in.Projector || l.table.W < 110) && l.table.W < 180 {
 		wal, mvcc, watch = 0, 0, 0
+	}
+	if wal == 0 && mvcc > 0 && p.in.Shows(view.WAL) && !p.in.Shows(view.MVCC) {
+		wal = len("| on disk ")
+	}
+	if watch == 0 && mvcc > 0 && p.in.Shows(view.Watch) && !p.in.Shows(view.WAL) {
+		watch = mvcc
+	}
+	if !p.in.Shows(view.WAL) && p.in.Shows(view.MVCC) && len(p.in.Highlights) > 0 {
+		wal = 0 // a lesson that skips the WAL has no gap in its place
 	}
 	const idle = len("│ Watch  ")
 	if watch > idle && !p.hasWatchers() {
@@ -93,14 +103,23 @@ func (t *table) draw() {
 	}
 	if r := t.open(t.wal, view.WAL, t.c.WAL, "WAL"); !r.Empty() {
 		t.drawWALs(r)
+		t.addAreas(r, cue.PartWAL)
 	}
 	if r := t.open(t.mvcc, view.MVCC, t.c.MVCC, "MVCC"); !r.Empty() {
 		t.drawStores(r)
+		t.addAreas(r, cue.PartStore)
 	}
 	if r := t.open(t.watch, view.Watch, t.c.Watch, "Watch"); !r.Empty() {
 		t.drawWatchers(r)
 	}
 	t.drawDividers()
+}
+
+// addAreas records that a column shows the given part of each member.
+func (t *table) addAreas(column frame.Rect, part cue.Part) {
+	for i, m := range t.in.View.Members {
+		t.in.AddArea(t.cell(column, i), part, m.ID)
+	}
 }
 
 // open draws a column's separator and title, and returns the area for the column's contents.
@@ -148,6 +167,7 @@ func (t *table) drawName(r frame.Rect, m *state.MemberView) {
 	t.line(r, margin, span{name(m.ID), style}, span{c.symbol, c.hue.Text})
 	if r.W > 5 && (m.Up || m.Raft.Term > 0) {
 		t.line(indent(r, 5), span{shortTerm(m.Raft.Term), t.c.Text})
+		t.in.AddArea(indent(r.Row(0), 5), cue.PartTerm, m.ID)
 		if r.H > bigRows && r.W > bigWidth(name(m.ID)) {
 			t.drawBig(r.X+1, r.Y+1, c.hue.Text, name(m.ID))
 		} else if r.H > 1 && t.pitch > 2 && frame.Width(c.role) < r.W-1 {

@@ -10,6 +10,7 @@ package member
 
 import (
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/state"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
@@ -82,6 +83,20 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	p.drawDelivery()
 }
 
+// boxParts lists the names by which a lesson can highlight each box.
+var boxParts = [...][]cue.Part{
+	boxAPI: {cue.PartAPI}, boxRaft: {cue.PartRaft, cue.PartLog}, boxCache: {cue.PartPageCache}, boxWAL: {cue.PartWAL},
+	boxApply: {cue.PartApply}, boxLessor: {cue.PartLessor}, boxSnap: {cue.PartSnap}, boxWatch: {cue.PartWatchers},
+	boxIndex: {cue.PartTreeIndex, cue.PartStore}, boxBuffer: {cue.PartBuffer, cue.PartStore},
+	boxBolt: {cue.PartBolt, cue.PartStore},
+}
+
+func (p *painter) addAreas(box part) {
+	for _, name := range boxParts[box] {
+		p.in.AddArea(p.boxes[box], name, p.m.ID)
+	}
+}
+
 // drawBoxes draws the boxes of the visible layers. The in-memory state of a member that is down is drawn in gray.
 func (p *painter) drawBoxes() {
 	colors, memory := p.c, p.c
@@ -110,6 +125,7 @@ func (p *painter) drawBoxes() {
 		}
 		if p.in.Shows(b.part.layer()) {
 			b.draw(p)
+			p.addAreas(b.part)
 		}
 	}
 	p.c = colors

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -96,6 +97,7 @@ func (p *painter) drawPeer(w *rowWriter, id raft.ID) {
 	case id == p.m.ID:
 		p.drawBar(w, "stable", log.DurableIndex, p.c.WAL.Text)
 	case at >= 0:
+		p.in.AddArea(frame.Rect{X: w.x, Y: w.y, W: min(w.room(), barText(log)-len("n1 ")), H: 1}, cue.PartProgress, id)
 		p.drawBar(w, "match", log.Progress[at].Match, p.c.Follower.Text)
 	case id == log.Lead:
 		w.put(p.c.Leader.Text, p.in.T("view.member.leads"))

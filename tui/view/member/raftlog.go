@@ -3,6 +3,7 @@ package member
 import (
 	"strings"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/logentry"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -281,5 +282,7 @@ func (p *painter) drawCommit(r frame.Rect) {
 	if s != nil && width <= at.room() {
 		p.badge(at, s, true)
 	}
+	x = at.x
 	at.put(style, text)
+	p.in.AddArea(frame.Rect{X: x, Y: y, W: at.x - x, H: 1}, cue.PartCommit, p.m.ID)
 }

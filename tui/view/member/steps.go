@@ -6,6 +6,7 @@ import (
 
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -109,7 +110,9 @@ func (p *painter) drawHeader() {
 	p.in.AddTarget(p.f, name, view.Selection{Kind: view.Member, Member: p.m.ID})
 	w.gap(1).put(hue.Text.With(frame.Bold), role).gap(2)
 	if p.m.Up {
+		x := w.x
 		p.field(w, p.in.T("view.member.term"), p.c.Text, i18n.Number(p.m.Raft.Term))
+		p.in.AddArea(frame.Rect{X: x, Y: w.y, W: w.x - x, H: 1}, cue.PartTerm, p.m.ID)
 	}
 	if fault := i18n.DiskLabel(p.in.Lang, p.m); fault != "" {
 		w.put(p.c.Fault.Text, "△ "+fault).gap(2)
