@@ -46,6 +46,7 @@ type PlayerView struct {
 	End                       i18n.String // see Lesson.End
 	InPractice                i18n.String // see Lesson.InPractice
 
+	NewScene bool // whether the step starts over with a new cluster
 	Subtitle i18n.String
 	Terms    []*glossary.Concept // see Lesson.Terms
 	Reading  []Reference
@@ -109,6 +110,7 @@ func (p *Player) View() PlayerView {
 	v.conclude(step, run)
 	v.StepID, v.Text, v.Do, v.Note = step.ID, step.Text, step.Do, step.Note
 	v.FaultsUsed, v.Budget = p.Session().FaultCount(), max(step.Goal.Budget, 0)
+	v.NewScene = step.Scene != nil && p.at > 0
 	highlights := step.Highlights
 	if run.met && step.HighlightsAfter != nil {
 		highlights = step.HighlightsAfter

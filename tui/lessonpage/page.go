@@ -52,6 +52,9 @@ func New(v *lessons.PlayerView, s Style) *Page {
 	if v.Step == 1 && !v.GoalMet {
 		n.add(rankOldHint, screentext.Faint, v.Subtitle.In(s.Lang))
 	}
+	if v.NewScene && !v.GoalMet {
+		n.add(rankQuestion, screentext.Faint, n.text("lesson-page.new-scene"))
+	}
 	switch {
 	case v.Finished:
 		n.end(v)

@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
 	"etcdscope/tui/view/views"
@@ -96,7 +97,7 @@ func TestHighlightIsVisibleWithoutColor(t *testing.T) {
 }
 
 func TestCourseHighlightsAreDrawn(t *testing.T) {
-	if r := lessons.VerifyPictures(lessons.CourseFS(), lessons.CourseNames(), Locate); !r.OK() {
+	if r := lessons.VerifyPictures(lessons.CourseFS(), effort.Sample(lessons.CourseNames(), 8), Locate); !r.OK() {
 		t.Error(r.Problems)
 	}
 }

@@ -89,6 +89,9 @@ func (t *repl) printStep() {
 	case v.Steps > 1:
 		t.say("plain.step", "step", v.Step, "steps", v.Steps)
 	}
+	if v.NewScene {
+		t.say("lesson-page.new-scene")
+	}
 	t.paragraph("", v.Text)
 	t.printHighlights(&v)
 	t.question(&v)

@@ -59,6 +59,9 @@ func (w *writer) head() {
 // situation starts a step with its description.
 func (w *writer) situation(i int, s *lessons.Step) {
 	w.paragraph("## %d", i+1)
+	if s.Scene != nil && i > 0 {
+		w.paragraph("*%s*", w.label(i18n.Text("lesson-page.new-scene")))
+	}
 	if !s.Text.Empty() {
 		w.paragraph("%s", w.lessonText(s.Text))
 	}

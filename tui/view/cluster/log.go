@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"slices"
+
 	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/state"
 	"etcdscope/raft"
@@ -11,7 +13,8 @@ import (
 func (t *table) drawLogs() {
 	r := t.log
 	r.W--
-	if lead := t.in.Connectivity.Leader; t.enlarged && lead != nil && r.W >= 66 {
+	wanted := slices.ContainsFunc(t.in.Highlights, func(h cue.Highlight) bool { return h.Part == cue.PartProgress })
+	if lead := t.in.Connectivity.Leader; t.enlarged && lead != nil && (r.W >= 66 || wanted && r.W >= 24) {
 		var progress frame.Rect
 		r, progress = r.SplitLeft(r.W - len(" match next"))
 		t.drawProgress(progress, lead)
