@@ -41,7 +41,7 @@ func (s *Services) RegisterService(desc *grpc.ServiceDesc, impl any) {
 		handle := func(v any, ctx context.Context, decode func(any) error, f grpc.UnaryServerInterceptor) (any, error) {
 			s.started.WithLabelValues("unary", desc.ServiceName, m.MethodName).Inc()
 			response, err := m.Handler(v, ctx, decode, f)
-			s.handled.WithLabelValues("unary", desc.ServiceName, m.MethodName, status.Code(err).String()).Inc()
+			s.handled.WithLabelValues("unary", desc.ServiceName, m.MethodName, codeOf(err)).Inc()
 			return response, err
 		}
 		counted.Methods[i].Handler = handle
@@ -57,11 +57,20 @@ func (s *Services) RegisterService(desc *grpc.ServiceDesc, impl any) {
 		handle := func(v any, stream grpc.ServerStream) error {
 			s.started.WithLabelValues(kind, desc.ServiceName, m.StreamName).Inc()
 			err := m.Handler(v, stream)
-			s.handled.WithLabelValues(kind, desc.ServiceName, m.StreamName, status.Code(err).String()).Inc()
+			s.handled.WithLabelValues(kind, desc.ServiceName, m.StreamName, codeOf(err)).Inc()
 			return err
 		}
 		counted.Streams[i].Handler = handle
 		s.streams["/"+desc.ServiceName+"/"+m.StreamName] = func(ss grpc.ServerStream) error { return handle(impl, ss) }
 	}
 	s.server.RegisterService(&counted, impl)
+}
+
+// codeOf returns the name of the status code that gRPC sends for a handler's error.
+func codeOf(err error) string {
+	s, ok := status.FromError(err)
+	if !ok {
+		s = status.FromContextError(err)
+	}
+	return s.Code().String()
 }
