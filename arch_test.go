@@ -17,7 +17,7 @@ import (
 // the network or the build. Every other package, including any new one, belongs to the deterministic core.
 var edge = []string{
 	"tui", "tui/window", "tui/serving", "tui/web/engine", "tui/web/site", "cluster/grpcserver", "cluster/httpserver",
-	"scopetest",
+	"scopetest", "tui/jobcontrol",
 }
 
 func isCore(p *goPackage) bool {

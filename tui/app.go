@@ -138,6 +138,7 @@ func (a *App) setMode(m mode) {
 // Close closes the session and releases the App's other resources.
 func (a *App) Close() error {
 	a.clock.endPlayback()
+	a.display.saveView()
 	a.server.close()
 	err := a.twin.close()
 	if a.session != nil {

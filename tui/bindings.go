@@ -24,7 +24,7 @@ func viewBindings(d *display, f *faults) []binding {
 		binding{name: "select", keys: digits, doKey: f.selectDigit, offered: f.partitioned, label: f.digitRange},
 		binding{name: "select-leader", keys: keys("l"), do: f.selectLeader, disabled: f.noLeader},
 		binding{name: "inspect", keys: keys("enter"), do: d.toggleInspector},
-		binding{name: "projector", keys: keys("z"), do: func() { d.projector = !d.projector }},
+		binding{name: "projector", keys: keys("z"), do: d.toggleProjector},
 	)
 }
 

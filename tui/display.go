@@ -35,6 +35,8 @@ type display struct {
 	largeLogs bool
 	dragging  bool   // whether the mouse was pressed on the timeline
 	returnTo  string // view that esc returns to after a jump to another view, or ""
+
+	restoredView string // view in which free play began, or "" if the view is not to be saved
 }
 
 // reset resets the display for a new session, except for projector mode.

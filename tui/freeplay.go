@@ -38,6 +38,7 @@ func startSandbox(a *App) error {
 		return err
 	}
 	a.attach(s, a.look.t("menu.sandbox-title"), newFreePlay(a))
+	a.display.restoreView()
 	a.clock.running = true
 	return nil
 }
@@ -49,6 +50,7 @@ func resumeFreePlay(a *App) error {
 		p.names = lessons.ClientNames(nil)
 	}
 	a.attach(o.Session, o.Title, p)
+	a.display.restoreView()
 	if o.Twin != nil {
 		a.twin.set(o.Twin)
 	}

@@ -40,10 +40,11 @@ func (a *App) Key(key string) {
 	}
 }
 
-// normalizeKey maps the full-width characters of Chinese input methods to the keys that produced them.
+// normalizeKey maps the full-width characters of Chinese input methods, and the letters of some non-Latin keyboard
+// layouts, to the keys that produced them.
 func normalizeKey(key string) string {
 	if r, size := utf8.DecodeRuneInString(key); size == len(key) && size > 1 {
-		key = string(fullwidth.Narrow(r))
+		key = string(latinKey(fullwidth.Narrow(r)))
 	}
 	if key == " " {
 		return "space"
@@ -87,6 +88,10 @@ func (a *App) screenKey(key string) {
 	}
 	if b := a.keys.find(key); b != nil {
 		a.keys.press(b, key)
+		return
+	}
+	if isNonLatin(key) {
+		a.notices.warn(a.look.t("notice.non-latin-key", "key", key))
 		return
 	}
 	a.notices.warn(a.look.t("notice.no-such-key", "key", key))

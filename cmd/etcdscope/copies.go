@@ -24,5 +24,6 @@ func (a *app) showCopies() error {
 		_, err := fmt.Fprintf(a.out, "%s\n\n%s\n\n%s\n", i18n.Text("copies.intro")[l], table, i18n.Text("copies.try")[l])
 		return err
 	}
+	a.applyPreferences(&o)
 	return a.runCopies(copying.NewForTerminal(l, o.Theme, o.ASCII, a.env))
 }

@@ -31,8 +31,9 @@ type displayFlags struct {
 	ascii   bool
 	reduced bool
 
-	view      string
-	projector bool
+	view           string
+	projector      bool
+	projectorGiven bool // whether --projector was given, even as false
 }
 
 // app is the state of one invocation, shared by all commands.
@@ -51,21 +52,24 @@ func newRoot(a *app) *cobra.Command {
 		Args: noArgs,
 		RunE: func(*cobra.Command, []string) error { return a.home() },
 
-		PersistentPreRunE: func(*cobra.Command, []string) error { return a.saveSiteURL() },
+		PersistentPreRunE: func(c *cobra.Command, _ []string) error {
+			a.projectorGiven = c.Flags().Changed("projector")
+			return a.saveSiteURL()
+		},
 	}
 	flags := root.PersistentFlags()
-	flags.StringVar(&a.theme, "theme", "", "color theme: "+strings.Join(theme.Names(), ", ")+" (default auto-detected)")
+	flags.StringVar(&a.theme, "theme", "", "color theme: "+strings.Join(theme.Names(), ", ")+"; saved until set to auto")
 	flags.StringVar(&a.langTag, "lang", "", "language: en or zh (default the saved setting or the locale)")
 	flags.StringVar(&a.siteURL, "site-url", "", "base URL for share links; saved until set to none")
 	aliasFlag(root, "page", "site-url")
 	flags.BoolVar(&a.plain, "plain", false, "plain text output, for screen readers and pipes")
 	flags.BoolVar(&a.ascii, "ascii", false, "use only ASCII characters")
 	flags.BoolVar(&a.reduced, "reduced-motion", false, "disable animations")
-	flags.StringVar(&a.view, "show", "", "initial view: "+strings.Join(cue.Views(), ", "))
-	flags.BoolVar(&a.projector, "projector", false, "large headline and less detail (default for present)")
+	flags.StringVar(&a.view, "show", "", "initial view: "+strings.Join(cue.Views(), ", ")+" (default the last used)")
+	flags.BoolVar(&a.projector, "projector", false, "large headline and less detail; saved (default for present)")
 	completeFlag(root, "show", complete(cue.Screens()))
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return flagError(c, err) })
-	completeFlag(root, "theme", complete(theme.Names()))
+	completeFlag(root, "theme", complete(themeChoices()))
 	completeFlag(root, "lang", complete(locale.Tags()))
 	root.AddCommand(a.firstCommand(), a.playCommand(), a.lessonCommand(), a.demoCommand(), a.runCommand(),
 		a.openCommand(), a.recordCommand(), a.presentCommand(), a.handoutCommand(), a.checkCommand(), a.rulesCommand(),
@@ -105,10 +109,10 @@ func (a *app) options() (tui.Options, error) {
 	if o.Notice != "" && !a.interactive() {
 		printError(a.err, o.Notice)
 	}
-	if a.theme != "" {
+	if a.theme != "" && a.theme != autoTheme {
 		t, err := theme.Named(a.theme)
 		if err != nil {
-			return o, fmt.Errorf("--theme: %w", errdefs.UnknownName(errdefs.Theme, a.theme, theme.Names()))
+			return o, fmt.Errorf("--theme: %w", errdefs.UnknownName(errdefs.Theme, a.theme, themeChoices()))
 		}
 		o.Theme = &t
 	}
@@ -147,6 +151,7 @@ func (a *app) home() error {
 
 // runTUI runs the full-screen TUI. A recovered panic is reported as a failure, not as a usage error.
 func (a *app) runTUI(o tui.Options) error {
+	a.applyPreferences(&o)
 	a.tuiActive.Store(true)
 	err := a.run(o)
 	a.tuiActive.Store(false)

@@ -28,6 +28,7 @@ func (w *workspace) cleanUpOnSignal() {
 			if w.tuiActive.Load() && s != syscall.SIGHUP {
 				continue
 			}
+			w.child.killBeforeExit()
 			w.setProgress(0, 0) // erase the progress line
 			if err := errors.Join(w.removePartialDir(), w.close()); err != nil {
 				fmt.Fprintln(os.Stderr, "etcdscope:", err)

@@ -19,7 +19,7 @@ import (
 // videoFile returns the output for an MP4 video. Without ffmpeg it is a directory of frames, and newWriter is nil.
 func (r *recordCmd) videoFile(f format, name string) outputFile {
 	if ffmpeg, err := exec.LookPath("ffmpeg"); err == nil {
-		f.newWriter = video.New(ffmpeg, r.app.dir.Path, func(done, total time.Duration) {
+		f.newWriter = video.New(ffmpeg, r.app.dir.Path, r.app.child.run, func(done, total time.Duration) {
 			r.app.setProgress(uint64(done), uint64(total)+1)
 		})
 		return outputFile{f, name, r.app.outputLang()}

@@ -25,6 +25,7 @@ type workspace struct {
 	progress
 	crashReporter
 	loop       tui.EventLoop
+	child      child
 	partialDir atomic.Pointer[string] // output directory being written, or nil
 	removing   sync.Mutex             // delays exit until partialDir is removed
 }

@@ -3,7 +3,6 @@
 package copying
 
 import (
-	"errors"
 	"io"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"etcdscope/lessons/copies"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/jobcontrol"
 	"etcdscope/tui/terminal"
 	"etcdscope/tui/theme"
 )
@@ -53,11 +53,7 @@ func NewForTerminal(l i18n.Lang, th *theme.Theme, ascii bool, env func(string) s
 
 // Run shows the model on a terminal until the user quits.
 func Run(m *Model, in io.Reader, out io.Writer, environ []string) error {
-	_, err := tea.NewProgram(m, tea.WithInput(in), tea.WithOutput(out), tea.WithEnvironment(environ)).Run()
-	if errors.Is(err, tea.ErrInterrupted) {
-		return nil
-	}
-	return err
+	return jobcontrol.Run(m, tea.WithInput(in), tea.WithOutput(out), tea.WithEnvironment(environ))
 }
 
 // reset restarts the simulation with the same value on all replicas.

@@ -20,10 +20,16 @@ type Settings struct {
 	Lang           *locale.Lang // nil if the user never chose one
 	SiteURL        string       // base URL for share links, as configured by the user
 	OnboardingSeen bool         // whether the user has seen the onboarding
+	Theme          string       // name of the theme, or "" to detect it; the file may hold any text here
+	View           string       // name of the view in which free play starts, or ""; likewise unchecked
+	Projector      bool         // whether to start in projector mode
 }
 
 // onboardingSeenLine is the line in the settings file that records OnboardingSeen.
 const onboardingSeenLine = "first minute seen"
+
+// projectorLine is the line in the settings file that records Projector.
+const projectorLine = "projector on"
 
 // maxSettingsSize limits how many bytes are read, in case the file has been replaced by something else.
 const maxSettingsSize = 64 << 10
@@ -48,8 +54,14 @@ func LoadSettings(path string) (s Settings) {
 		switch line := strings.TrimSpace(lines.Text()); line {
 		case onboardingSeenLine:
 			s.OnboardingSeen = true
+		case projectorLine:
+			s.Projector = true
 		default:
-			if page, ok := strings.CutPrefix(line, "page "); ok {
+			if name, ok := strings.CutPrefix(line, "theme "); ok {
+				s.Theme = name
+			} else if name, ok := strings.CutPrefix(line, "view "); ok {
+				s.View = name
+			} else if page, ok := strings.CutPrefix(line, "page "); ok {
 				s.SiteURL = page
 			} else if tag, ok := strings.CutPrefix(line, "lang "); ok {
 				if l, ok := locale.Parse(tag); ok {
@@ -72,6 +84,15 @@ func SaveSettings(path string, s Settings) error {
 	}
 	if s.SiteURL != "" {
 		text += "page " + s.SiteURL + "\n"
+	}
+	if s.Theme != "" {
+		text += "theme " + s.Theme + "\n"
+	}
+	if s.View != "" {
+		text += "view " + s.View + "\n"
+	}
+	if s.Projector {
+		text += projectorLine + "\n"
 	}
 	if s.OnboardingSeen {
 		text += onboardingSeenLine + "\n"

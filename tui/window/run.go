@@ -8,6 +8,7 @@ import (
 	"github.com/charmbracelet/colorprofile"
 
 	"etcdscope/tui"
+	"etcdscope/tui/jobcontrol"
 	"etcdscope/tui/terminal"
 )
 
@@ -38,10 +39,7 @@ func Run(o tui.Options, in io.Reader, out io.Writer, environ []string) error {
 		close(w.updated)
 		ended <- err
 	}()
-	_, err = tea.NewProgram(w, options...).Run()
+	err = jobcontrol.Run(w, options...)
 	loop.Quit()
-	if errors.Is(err, tea.ErrInterrupted) {
-		err = nil
-	}
 	return errors.Join(err, <-ended)
 }

@@ -87,9 +87,6 @@ func (w *window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.WindowSizeMsg:
 		w.loop.Resize(msg.Width, msg.Height)
 	case tea.KeyPressMsg:
-		if msg.String() == "ctrl+z" && terminal.Suspendable() {
-			return w, tea.Suspend
-		}
 		w.loop.Key(msg.String())
 	case tea.PasteMsg:
 		w.loop.Paste(msg.Content)

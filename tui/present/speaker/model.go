@@ -1,7 +1,6 @@
 package speaker
 
 import (
-	"errors"
 	"io"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"etcdscope/cluster/tempdir"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/jobcontrol"
 	"etcdscope/tui/terminal"
 	"etcdscope/tui/theme"
 )
@@ -42,11 +42,7 @@ func New(th *theme.Theme, lang i18n.Lang, ascii bool, env func(string) string, n
 
 // Run shows the screen on a terminal until the user quits.
 func Run(m *Model, in io.Reader, out io.Writer, environ []string) error {
-	p := tea.NewProgram(m, tea.WithInput(in), tea.WithOutput(out), tea.WithEnvironment(environ))
-	if _, err := p.Run(); !errors.Is(err, tea.ErrInterrupted) {
-		return err
-	}
-	return nil
+	return jobcontrol.Run(m, tea.WithInput(in), tea.WithOutput(out), tea.WithEnvironment(environ))
 }
 
 // pollInterval is how often the page is reread. It is short because the speaker looks right after pressing a key.

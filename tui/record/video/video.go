@@ -24,16 +24,20 @@ type mp4 struct {
 	gif      bytes.Buffer
 	ffmpeg   string
 	dir      string
+	run      func(*exec.Cmd) error
 	progress func(done, of time.Duration)
 	out      io.Writer
 }
 
 // New returns a constructor for Writers that encode with the ffmpeg executable at the given path. During encoding,
 // progress is called with the duration encoded so far and the total. Temporary files are created in dir, which the
-// caller must remove even if a signal ends the process.
-func New(ffmpeg, dir string, progress func(done, of time.Duration)) func(w io.Writer, o record.Options) record.Writer {
+// caller must remove even if a signal ends the process. run must behave like exec.Cmd.Run; it lets the caller kill
+// ffmpeg in that case.
+func New(
+	ffmpeg, dir string, run func(*exec.Cmd) error, progress func(done, of time.Duration),
+) func(w io.Writer, o record.Options) record.Writer {
 	return func(w io.Writer, o record.Options) record.Writer {
-		m := &mp4{ffmpeg: ffmpeg, dir: dir, out: w, progress: progress}
+		m := &mp4{ffmpeg: ffmpeg, dir: dir, run: run, out: w, progress: progress}
 		m.Writer = record.NewVideoGIF(&m.gif, o)
 		return m
 	}
@@ -58,7 +62,7 @@ func (m *mp4) End(at time.Duration) (err error) {
 	var stderr bytes.Buffer
 	pack.Stdout = &progressParser{progress: func(done time.Duration) { m.progress(min(done, at), at) }}
 	pack.Stderr = &stderr
-	if err := pack.Run(); err != nil {
+	if err := m.run(pack); err != nil {
 		return fmt.Errorf("%s: %w: %s", m.ffmpeg, err, bytes.TrimSpace(stderr.Bytes()))
 	}
 	film, err := os.ReadFile(to)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -45,7 +46,7 @@ func encodeWithProgress(t *testing.T, standIn string, progress func(done, of tim
 		t.Fatal(err)
 	}
 	var out bytes.Buffer
-	err = play(New(self, dir, progress)(&out, record.Options{Scheme: record.Dark}))
+	err = play(New(self, dir, (*exec.Cmd).Run, progress)(&out, record.Options{Scheme: record.Dark}))
 	if left, _ := os.ReadDir(dir); len(left) > 0 {
 		t.Errorf("%v is left behind", left)
 	}
