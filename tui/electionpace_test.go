@@ -3,6 +3,8 @@ package tui
 import (
 	"testing"
 	"time"
+
+	"etcdscope/cluster/clock"
 )
 
 // TestElectionIsNotSlowedForAProgram checks that the outage that an idle program sees is as short as with etcd, where
@@ -22,6 +24,28 @@ func TestElectionIsNotSlowedForAProgram(t *testing.T) {
 		})
 		if _, _, err := v.program("n1")(); err != nil {
 			t.Error(err)
+		}
+	})
+}
+
+// TestProgramKeepsRealTime checks that showing a program's occasional writes does not hold back the clock, which would
+// delay the expiry of its leases.
+func TestProgramKeepsRealTime(t *testing.T) {
+	whileServing(t, func(t *testing.T, v *served) {
+		put := v.program("n1")
+		writeFor := func(d time.Duration) (now clock.Time) {
+			for range d / (2 * time.Second) {
+				if _, _, err := put(); err != nil {
+					t.Fatal(err)
+				}
+				time.Sleep(2 * time.Second)
+			}
+			v.asks(func(m *App) { now = m.session.Now() })
+			return now
+		}
+		before := writeFor(6 * time.Second)
+		if passed := writeFor(6*time.Second) - before; passed < 5500*clock.Millisecond {
+			t.Errorf("in six seconds %v pass", passed)
 		}
 	})
 }

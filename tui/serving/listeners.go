@@ -98,6 +98,7 @@ func (d *Listeners) BeforeCommand(c *command.Call) error {
 	if d == nil {
 		return nil
 	}
+	d.pace.watched = d.served
 	if d.ofLesson() && d.server.WouldDisconnect(c) {
 		d.Disconnect(d.s)
 		return nil

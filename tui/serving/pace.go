@@ -27,6 +27,8 @@ const (
 	newConnectionAge = clock.Second / 2
 	// quiet is the idle period that must precede a request for it to be slowed.
 	quiet = 1200 * time.Millisecond
+	// attention is how long after the user's own action the cluster may run slowly although a program is connected.
+	attention = 4 * time.Second
 )
 
 // pace tracks which request is shown in slow motion.
@@ -34,6 +36,8 @@ type pace struct {
 	shown   api.RPC   // the request in slow motion
 	seen    time.Time // when an eligible request was last seen pending
 	crowded time.Time // when an eligible request other than shown was last seen
+	// watched is when the user last caused something worth watching, with a command or with the request in slow motion.
+	watched time.Time
 }
 
 // busy reports whether requests arrive too often for slow motion.
@@ -49,7 +53,9 @@ func (p *pace) observe(waiting []control.PendingCall, now time.Time) {
 		case w.RPC != p.shown:
 			p.crowded = now
 		}
-		p.seen = now
+		if p.seen = now; w.RPC == p.shown {
+			p.watched = now
+		}
 	}
 }
 
@@ -113,7 +119,9 @@ func (d *Listeners) Rate(paced func() float64, speed float64) float64 {
 		return RealTime
 	}
 	v := d.s.View()
-	if d.Connected() && d.s.Pos() == d.s.End() && !hasStableLeader(v) {
+	// Left alone, the cluster keeps up with the wall clock, so that a program's lease expires when it would in etcd.
+	unwatched := !d.ofLesson() && d.served.Sub(d.pace.watched) >= attention
+	if d.Connected() && d.s.Pos() == d.s.End() && (unwatched || !hasStableLeader(v)) {
 		return RealTime * min(speed, 1)
 	}
 	t := &v.Config.Timing
