@@ -65,8 +65,8 @@ func (l *listener) keep(inner net.Conn) *conn {
 	return c
 }
 
-// freeze blocks or unblocks writes on all connections of the listener. This models a process that is paused or not ready
-// to serve clients, which sends nothing while the kernel still accepts connections and data for it.
+// freeze blocks or unblocks writes on all connections of the listener. This models a process that is paused or not
+// ready to serve clients, which sends nothing while the kernel still accepts connections and data for it.
 func (l *listener) freeze(silent bool) {
 	switch thaw := l.thaw.Load(); {
 	case silent && thaw == nil:

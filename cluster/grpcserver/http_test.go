@@ -57,7 +57,8 @@ func contains(t *testing.T, got string, wants ...string) {
 // metric returns the value of one series of a member.
 func (r *rig) metric(member, series string) float64 {
 	r.t.Helper()
-	m := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(series) + ` (.*)$`).FindStringSubmatch(r.curl(member+"/metrics", ""))
+	line := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(series) + ` (.*)$`)
+	m := line.FindStringSubmatch(r.curl(member+"/metrics", ""))
 	if m == nil {
 		r.t.Fatalf("%s has no metric %s", member, series)
 	}
