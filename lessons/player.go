@@ -388,7 +388,7 @@ func harmless() []command.Action {
 	return []command.Action{
 		command.Help, command.Glossary, command.Share, command.Save, command.Mark, command.Branches, command.Follow,
 		command.Requests, command.Note, command.Ask, command.Show, command.Wait, command.Slower, command.Faster,
-		command.Expect,
+		command.Expect, command.Break, command.Unbreak,
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/command"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 )
@@ -100,13 +99,15 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 	case "rununtil":
 		var ticks int
 		d.ScanArgs(t, "tick", &ticks)
-		c, bad := command.CompilePredicate(d.Input)
-		if bad != nil {
+		if _, bad := p.Session().Exec("break " + d.Input); bad != nil {
 			d.Fatalf(t, "%v", bad)
 		}
-		var holds bool
-		holds, err = p.RunUntil(c, clock.Time(ticks)*10*clock.Millisecond)
-		word = fmt.Sprintf("holds %t at %v, event %d\n", holds, p.Session().View().At, p.Session().Pos())
+		var hit *session.Breakpoint
+		hit, err = p.Session().WithBreakpoints(func() error {
+			_, err := p.RunTo(clock.Time(ticks)*10*clock.Millisecond, 0)
+			return err
+		})
+		word = fmt.Sprintf("holds %t at %v, event %d\n", hit != nil, p.Session().View().At, p.Session().Pos())
 	case "showme":
 		err = p.ShowSolution()
 	case "choose":

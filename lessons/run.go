@@ -2,7 +2,6 @@ package lessons
 
 import (
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/predicate"
 )
 
 // RunTo advances to simulated time t, by at most maxEvents events (0 for no limit), evaluating the step after each. It
@@ -29,24 +28,6 @@ func (p *Player) RunTo(t clock.Time, maxEvents int) (bool, error) {
 		}
 	}
 	return false, nil
-}
-
-// RunUntil is like RunTo without an event limit, but also stops as soon as c holds. It reports whether c holds.
-func (p *Player) RunUntil(c *predicate.Predicate, t clock.Time) (bool, error) {
-	env, before := p.Session().PredicateState(), p.verdict()
-	for {
-		holds, err := c.Eval(env)
-		if holds || err != nil {
-			return holds, err
-		}
-		reached, err := p.RunTo(t, 1)
-		if reached || err != nil {
-			return false, err
-		}
-		if p.verdict() != before {
-			return false, nil
-		}
-	}
 }
 
 // verdict is the status of a step.

@@ -17,24 +17,27 @@ type App struct {
 	*runs
 
 	// Each component refers only to components that are listed before it.
-	display   display
-	responses responses
-	clock     playClock
-	composer  composer
-	exec      executor
-	server    serverController
-	twin      twinController
-	faults    faults
-	messages  messages
-	requests  requests
-	stepper   stepper
-	history   history
-	glossary  glossaryLookup
-	keys      keyMap
-	keyBar    keyBar
-	reader    lineReader
-	explainer explainer
-	web       webController
+	display         display
+	responses       responses
+	clock           playClock
+	composer        composer
+	exec            executor
+	server          serverController
+	twin            twinController
+	faults          faults
+	messages        messages
+	requests        requests
+	stepper         stepper
+	history         history
+	glossary        glossaryLookup
+	breakpoints     breakpointMenu
+	finder          finder
+	counterexamples counterexamples
+	keys            keyMap
+	keyBar          keyBar
+	reader          lineReader
+	explainer       explainer
+	web             webController
 
 	menu      menu
 	escClosed bool // whether the previous key was an esc that closed a dialog or overlay
@@ -81,9 +84,12 @@ func (a *App) connect() {
 	a.stepper = stepper{runs: r, clock: c, composer: &a.composer, exec: x}
 	a.history = history{runs: r, display: d, exec: x, faults: &a.faults, server: &a.server}
 	a.glossary = glossaryLookup{runs: r, display: d}
+	a.breakpoints = breakpointMenu{runs: r, clock: c, exec: x}
+	a.finder = finder{runs: r, display: d, clock: c, exec: x}
+	a.counterexamples = counterexamples{runs: r, clock: c, exec: x, open: a.Open}
 	a.keys = keyMap{runs: r, clock: c, exec: x, faults: &a.faults}
 	a.keyBar = keyBar{runs: r, display: d, clock: c, faults: &a.faults, keys: &a.keys}
-	a.reader = lineReader{runs: r, display: d, clock: c, exec: x, keys: &a.keys}
+	a.reader = lineReader{runs: r, display: d, exec: x, keys: &a.keys}
 	a.explainer = explainer{
 		runs: r, display: d, clock: c, composer: &a.composer, exec: x, responses: &a.responses, keys: &a.keys,
 		forwardKey: a.Key,
@@ -130,6 +136,7 @@ func (a *App) setMode(m mode) {
 	a.mode = m
 	// The driver's caption overrides the banner text of the controllers before it, and an explanation overrides both.
 	a.controllers = []controller{
+		&a.breakpoints, &a.finder, &a.counterexamples,
 		&a.faults, &a.history, &a.requests, &a.glossary, &a.server, m, &a.twin, &a.driver, &a.explainer,
 	}
 	a.keys.bind(m.bindings(), a.twin.bindings(a.escape), globalBindings(a))
@@ -137,6 +144,7 @@ func (a *App) setMode(m mode) {
 
 // Close closes the session and releases the App's other resources.
 func (a *App) Close() error {
+	a.background.cancel()
 	a.clock.endPlayback()
 	a.display.saveView()
 	a.server.close()

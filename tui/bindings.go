@@ -40,7 +40,7 @@ func timeBindings(c *playClock, s *stepper) []binding {
 		binding{name: "faster", keys: keys("+"), do: func() { c.setSpeed(c.speed + 1) }},
 		binding{name: "slower", keys: keys("-"), do: func() { c.setSpeed(c.speed - 1) }},
 		binding{name: "normal-speed", keys: keys("="), do: func() { c.setSpeed(0) }},
-		binding{name: "break", keys: keys("b"), do: func() { c.prompt.Start(breakPrompt) }},
+		binding{name: "break", keys: keys("b"), command: "break"},
 		binding{name: "detail", keys: keys("i"), do: s.cycleDetail},
 	)
 }
@@ -82,6 +82,8 @@ func explainBindings(e *explainer, r *requests) []binding {
 		binding{name: "why", keys: keys("w"), lockable: true, do: e.why},
 		binding{name: "why-events", keys: keys("W"), lockable: true, do: func() { e.showCauses(e.defaultEvent()) }},
 		binding{name: "broken", keys: keys("!"), lockable: true, do: e.explainFeatured, disabled: e.noViolation},
+		binding{name: "invariants", keys: keys("Y"), lockable: true, command: "invariants"},
+		binding{name: "find", keys: keys("/"), lockable: true, command: "find"},
 		binding{name: "follow", keys: keys("f"), command: "follow", do: r.follow, offered: r.slowWrite},
 		binding{name: "requests", keys: keys("C"), command: "requests", offered: r.staleRead},
 	)

@@ -6,7 +6,6 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/predicate"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/playback"
@@ -27,9 +26,8 @@ type playClock struct {
 	pacer     playback.Pacer
 	twinPacer playback.Pacer
 
-	running    bool
-	speed      playback.Speed
-	breakpoint *predicate.Predicate // pauses the session when true; may be nil
+	running bool
+	speed   playback.Speed
 
 	shown     clock.Time // displayed time, at or after that of the session's last event
 	fraction  float64    // fraction of a microsecond not yet added to shown
@@ -48,11 +46,7 @@ func (c *playClock) reset() {
 	}
 }
 
-func (c *playClock) toggle() {
-	if c.running = !c.running; !c.running {
-		c.breakpoint = nil
-	}
-}
+func (c *playClock) toggle() { c.running = !c.running }
 
 func (c *playClock) setSpeed(s playback.Speed) {
 	c.speed = s.Clamp()
@@ -123,19 +117,20 @@ func (c *playClock) runSession(wall time.Duration) {
 	step := clock.Time(micros)
 	c.fraction = micros - float64(step)
 	target := c.shown + step
-	if c.breakpoint != nil {
-		target = c.runToBreakpoint(target)
-	} else {
-		reached, err := c.runInterruptibly(func() (bool, error) { return c.mode.runTo(target) })
-		if !reached {
-			target = c.session.View().At
-		}
-		c.running = c.running && err == nil
-		c.notices.report(err)
+	reached := false
+	hit, err := c.session.WithBreakpoints(func() (err error) {
+		reached, err = c.runInterruptibly(func() (bool, error) { return c.mode.runTo(target) })
+		return err
+	})
+	if !reached {
+		target = c.session.View().At
 	}
+	c.running = c.running && err == nil
+	c.notices.report(err)
 	c.shown = max(target, c.session.View().At)
 	c.afterMove()
 	c.responses.show()
+	c.stopAt(hit)
 }
 
 // rate returns the microseconds of virtual time per second of wall time.
@@ -168,19 +163,12 @@ func (c *playClock) runInterruptibly(run func() (bool, error)) (reached bool, er
 	return reached, err
 }
 
-// runToBreakpoint runs until target or until the breakpoint holds, and returns the time that it reached.
-func (c *playClock) runToBreakpoint(target clock.Time) clock.Time {
-	hit, err := c.runInterruptibly(func() (bool, error) { return c.mode.runUntil(c.breakpoint, target) })
-	if err != nil || hit {
+// stopAt pauses the run if a breakpoint was hit, and says which.
+func (c *playClock) stopAt(hit *session.Breakpoint) {
+	if hit != nil {
 		c.running = false
+		c.notices.info(i18n.Result(c.look.lang, hit.Hit()))
 	}
-	if hit {
-		c.session.SetMark("", "break")
-		c.notices.info(c.look.t("notice.broke-at") + c.breakpoint.Source)
-		c.breakpoint = nil
-	}
-	c.notices.report(err)
-	return c.session.Now()
 }
 
 // sync sets the displayed time to the session's time after a step or a jump.

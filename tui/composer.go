@@ -37,9 +37,7 @@ func (c *composer) fill(p *panel, s *session.Session, now clock.Time) *screen.In
 		},
 		Marks: s.Marks(), Branches: s.Branches(),
 	}
-	if bp := c.clock.breakpoint; bp != nil {
-		p.in.Status.Breakpoint = bp.Source
-	}
+	p.in.Status.Breakpoint = breakpointSummary(c.session.Breakpoints())
 	return &p.in
 }
 

@@ -3,7 +3,6 @@ package tui
 import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/predicate"
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
@@ -53,7 +52,6 @@ type mode interface {
 
 	run(call *command.Call) (reply.Result, error)
 	runTo(t clock.Time) (reached bool, err error)
-	runUntil(p *predicate.Predicate, t clock.Time) (hit bool, err error)
 	close() error
 
 	traits() traits

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"etcdscope/tui/frame"
+	"etcdscope/tui/screentext"
 	"etcdscope/tui/theme"
 )
 
@@ -93,6 +94,8 @@ func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
 		a.notices.draw(a.frame, screenArea, title)
 	}
 	switch {
+	case a.background.busy():
+		screentext.DrawKeys(a.frame, row.Inset(1, 0), a.look.theme.Warn, a.backgroundLine())
 	case a.opt.Buttons:
 		a.frame.TextIn(row.Inset(1, 0), frame.Left, a.look.theme.Text, a.web.outcome())
 	case hasKeys:

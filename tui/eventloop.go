@@ -42,6 +42,7 @@ type EventLoop struct {
 	shown      *frame.Frame // the frame that was shown last
 	shownAt    time.Time
 	job        job
+	progressAt time.Time // when the progress of the background task was last drawn
 }
 
 // timeSlice is the maximum time between two checks of the queue. A single event may exceed it by about a millisecond.
@@ -121,6 +122,7 @@ func (l *EventLoop) Run(a *App, f Frontend) (err error) {
 		if at, due := a.clock.nextTick(); due && !time.Now().Before(at) {
 			a.tick(time.Now())
 		}
+		l.workInBackground()
 		if a.Done() || l.quitting.Load() {
 			return nil
 		}
@@ -207,7 +209,7 @@ func (l *EventLoop) wait(ready <-chan struct{}) {
 		at = heldBack
 	}
 	remaining := time.Until(at)
-	if !l.inbox.empty() || due && remaining <= 0 {
+	if !l.inbox.empty() || a.background.busy() || due && remaining <= 0 {
 		return
 	}
 	var timeout <-chan time.Time

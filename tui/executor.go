@@ -75,7 +75,12 @@ func (x *executor) dispatch(line string) {
 // execute runs a call in the current mode.
 func (x *executor) execute(line string, call *command.Call) {
 	before := x.unsyncedMembers()
-	result, err := x.mode.run(call)
+	var result reply.Result
+	hit, err := x.session.WithBreakpoints(func() (err error) {
+		result, err = x.mode.run(call)
+		return err
+	})
+	defer x.clock.stopAt(hit)
 	switch call.Action {
 	case command.Step, command.Back, command.TickForward, command.TickBack, command.Next, command.Previous, command.Goto,
 		command.RunFor, command.RunUntil, command.SwitchBranch:
@@ -83,7 +88,6 @@ func (x *executor) execute(line string, call *command.Call) {
 	case command.Recreate, command.Load: // the cluster was replaced
 		x.reset()
 		x.display.deselect()
-		x.clock.breakpoint = nil
 	}
 	x.notices.clear()
 	x.clock.sync()

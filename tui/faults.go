@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/fuzz"
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
@@ -195,7 +196,9 @@ func (f *faults) healAll() {
 
 func (f *faults) openRules() {
 	on := func(rule string) bool { return f.session.View().Config.On(rule) }
-	(&dialog.RuleMenu{Host: f.dialogHost(), On: on, Command: f.exec.run}).Show()
+	examples, err := fuzz.Counterexamples()
+	f.notices.report(err)
+	(&dialog.RuleMenu{Host: f.dialogHost(), On: on, Command: f.exec.run, Examples: examples}).Show()
 }
 
 // partitioned reports whether the network is partitioned.

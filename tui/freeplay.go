@@ -6,7 +6,6 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/invariant"
-	"etcdscope/cluster/predicate"
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
@@ -72,11 +71,6 @@ func (p *freePlay) runTo(t clock.Time) (bool, error) {
 	return p.session.RunTo(t, playback.MaxEventsPerFrame)
 }
 
-func (p *freePlay) runUntil(pred *predicate.Predicate, t clock.Time) (bool, error) {
-	s := p.session
-	return s.RunUntil(pred, max(t-s.Now(), clock.Microsecond))
-}
-
 func (p *freePlay) close() error             { return p.session.Close() }
 func (p *freePlay) unsaved() bool            { return p.session.Unsaved() }
 func (p *freePlay) traits() traits           { return traits{} }
@@ -108,6 +102,13 @@ func (p *freePlay) featured(all []session.Violation) session.Violation {
 		return session.Violation{}
 	}
 	return all[max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == p.invariant }))]
+}
+
+// featureLatest makes a violation in the latest event the featured one.
+func (p *freePlay) featureLatest() {
+	if all := p.session.Violations(); len(all) > 0 && all[len(all)-1].Event == p.session.Pos() {
+		p.invariant = all[len(all)-1].Name
+	}
 }
 
 // pausesFor implements mode. Free play pauses at the first invariant violation and at the first loss of an acknowledged

@@ -35,6 +35,9 @@ func (a *App) Key(key string) {
 		a.prompt.Start("")
 	case top != nil:
 		a.dialogKey(top, key)
+	case key == "esc" && a.background.busy():
+		a.background.cancel()
+		a.escClosed = true
 	case !a.skipPlaybackFor(key):
 		a.screenKey(key)
 	}

@@ -25,13 +25,13 @@ const viewHints = "hints"
 // freePlayBar is the key bar of free play, in display order.
 var freePlayBar = []string{
 	"escape", "swap-twin", "end-twin", "poweroff", "crash", "put", "partition", "heal", "select", "why", "follow",
-	"requests", viewHints, "next-view", "run", "next", "previous", "tick", "glossary", "prompt", "help",
+	"requests", viewHints, "next-view", "run", "next", "previous", "tick", "find", "glossary", "prompt", "help",
 }
 
 // These lists give the order in which entries are dropped when the key bar is too narrow. The tick, prompt and help
 // keys are not listed and are never dropped.
 var (
-	optionalKeys = []string{"glossary", "previous", "select"}
+	optionalKeys = []string{"find", "glossary", "previous", "select"}
 	commonKeys   = []string{
 		"run", "next", "next-view", "partition", "end-twin", "put", "follow", "requests", "heal", "crash", "poweroff",
 		"why",

@@ -9,7 +9,6 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/command/cue"
-	"etcdscope/cluster/predicate"
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
@@ -165,10 +164,6 @@ func (l *lessonMode) afterMove() {
 
 func (l *lessonMode) runTo(t clock.Time) (bool, error) {
 	return l.player.RunTo(t, playback.MaxEventsPerFrame)
-}
-
-func (l *lessonMode) runUntil(p *predicate.Predicate, t clock.Time) (bool, error) {
-	return l.player.RunUntil(p, t)
 }
 
 func (l *lessonMode) close() error            { return l.player.Close() }

@@ -15,17 +15,13 @@ import (
 	"etcdscope/tui/twin"
 )
 
-// The labels of the prompt for input other than commands.
-const (
-	breakPrompt  = "break"
-	answerPrompt = "answer"
-)
+// answerPrompt is the label of the prompt for the answer to a lesson's question.
+const answerPrompt = "answer"
 
-// lineReader handles input at the prompt, which is a command, a breakpoint or the answer to a lesson's question.
+// lineReader handles input at the prompt, which is a command or the answer to a lesson's question.
 type lineReader struct {
 	*runs
 	display *display
-	clock   *playClock
 	exec    *executor
 	keys    *keyMap
 
@@ -77,8 +73,6 @@ func (p *lineReader) submit() {
 	}
 	p.prompt.AddHistory(line)
 	switch {
-	case p.prompt.Label == breakPrompt:
-		p.submitBreakpoint(fullwidth.NormalizePredicate(line))
 	case p.prompt.Label == answerPrompt:
 		if !p.rejectCommand(line) {
 			p.prompt.Open = false
@@ -143,15 +137,4 @@ func (p *lineReader) rejectCommand(line string) bool {
 		p.prompt.Message = p.look.t("notice.command-in-answer")
 	}
 	return isCommand
-}
-
-func (p *lineReader) submitBreakpoint(source string) {
-	pred, err := command.CompilePredicate(source)
-	if err != nil {
-		p.prompt.Message = i18n.Error(p.look.lang, err)
-		return
-	}
-	p.prompt.Open = false
-	p.clock.breakpoint, p.clock.running = pred, true
-	p.notices.info(p.look.t("notice.break-when") + source)
 }

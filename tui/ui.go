@@ -21,6 +21,8 @@ type ui struct {
 	driver  driverController
 	effects effects
 
+	background background
+
 	frame        *frame.Frame
 	w, h         int
 	dirty        bool   // whether frame is out of date
@@ -43,6 +45,12 @@ func (u *ui) canvas() *dialog.Screen {
 }
 
 func (u *ui) showText(title, body string) { u.dialogs.Open(&dialog.Text{Title: title, Body: body}) }
+
+// startCommand opens the prompt with the beginning of a command line.
+func (u *ui) startCommand(line string) {
+	u.prompt.Start("")
+	u.prompt.Set(line)
+}
 
 // dialogHost returns the callbacks for dialogs that open further dialogs.
 func (u *ui) dialogHost() dialog.Host {

@@ -31,6 +31,10 @@ func (a *App) ScreenText() (p screentext.Page) {
 		p.PlaceAsOverlay()
 	}
 	p.Lines = append(p.Lines, a.web.noticeLines()...)
+	if a.background.busy() && a.dialogs.Top() == nil && !a.prompt.Open {
+		p.Lines = append(p.Lines, screentext.Line{Text: a.background.task.progress()})
+		p.Choices = append(p.Choices, screentext.ParseKeys(a.look.t("screen.in-background", "progress", ""))...)
+	}
 	return p
 }
 

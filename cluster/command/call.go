@@ -51,6 +51,12 @@ const (
 	Faster // speed playback up until the next mark
 	Expect // assert that Until holds
 	Repeat // execute Lines N times
+
+	Find           // search for a run that satisfies Query; list the questions if Query is nil
+	Break          // set the breakpoint Query; list the breakpoints if Query is nil
+	Unbreak        // remove the breakpoint whose number or preset is Name, or "all"
+	Counterexample // play the counterexample of the rule Name
+	Invariants     // list the invariants
 )
 
 // Call is a parsed line: either a simulation command or a session action.
@@ -68,6 +74,7 @@ type Call struct {
 	Until        *predicate.Predicate
 	AllowTimeout bool        // for RunUntil: reaching the limit is not an error
 	Difference   *Difference // for Twin and Recreate
+	Query        *Query      // for Find and Break
 
 	Message locale.String   // caption, note or question
 	Answers []locale.String // choices for Ask

@@ -76,6 +76,8 @@ func (c *completion) candidates() []string {
 		return nil
 	case spec.Name == "run" && len(c.words) > 1 && c.words[1] == "until":
 		return c.predicate()
+	case (spec.Name == "find" || spec.Name == "break") && len(c.words) > 1:
+		return c.condition(spec)
 	case len(spec.slots) > 0 && len(c.words) <= len(spec.slots) && !strings.HasPrefix(c.last, "-"):
 		return c.list(spec.slots[len(c.words)-1])
 	case len(spec.Flags) > 0:
@@ -294,7 +296,7 @@ func (c *completion) predicate() []string {
 // predicateWords returns the identifiers that may follow head, based on the next parameter of the innermost unclosed
 // call.
 func (c *completion) predicateWords(head string) []string {
-	f, arg := predicate.EnclosingCall(strings.Join(append(slices.Clone(c.words[2:]), head), " "))
+	f, arg := predicate.EnclosingCall(strings.Join(append(slices.Clone(c.words[1:]), head), " "))
 	if f != nil && arg < len(f.Params) {
 		switch f.Params[arg] {
 		case predicate.EventArg:
@@ -304,7 +306,7 @@ func (c *completion) predicateWords(head string) []string {
 		case predicate.RuleArg:
 			return predicate.QuotedRules()
 		case predicate.CommandArg:
-			return names(specs)
+			return names(c.table)
 		case predicate.MessageArg:
 			return predicate.KindNames()
 		case predicate.MemberArg:
@@ -313,7 +315,10 @@ func (c *completion) predicateWords(head string) []string {
 			return c.texts(f)
 		}
 	}
-	out := append(c.members(), "and", "or", "not", "max", "anyway")
+	out := append(c.members(), "and", "or", "not")
+	if c.words[0] == "run" {
+		out = append(out, "max", "anyway")
+	}
 	for _, name := range predicate.FunctionNames() {
 		out = append(out, name+"(")
 	}

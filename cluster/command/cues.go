@@ -190,9 +190,9 @@ func parseRepeat(p *lineParser) *Call {
 	return c
 }
 
-// unrepeatable returns the actions that are not allowed inside a repeat command: repeat itself, and the actions that
-// identify a unique position in a script.
-func unrepeatable() []Action { return []Action{Repeat, Mark, Note, Ask} }
+// unrepeatable returns the actions that are not allowed inside a repeat command: repeat itself, the actions that
+// identify a unique position in a script, and those that a session cannot execute.
+func unrepeatable() []Action { return []Action{Repeat, Mark, Note, Ask, Find, Counterexample} }
 
 // cueWords formats the arguments of mark, note and ask.
 func cueWords(c *Call) []string {

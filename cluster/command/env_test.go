@@ -56,9 +56,10 @@ func (w *fakeEnv) EventsNamed(name string) []*event.Event {
 	return out
 }
 
-func (w *fakeEnv) Commands(name string) int { return w.commands[name] }
-func (w *fakeEnv) Answer(id string) string  { return w.answers[id] }
-func (w *fakeEnv) Violations() []string     { return w.violations }
+func (w *fakeEnv) Commands(name string) int   { return w.commands[name] }
+func (w *fakeEnv) Answer(id string) string    { return w.answers[id] }
+func (w *fakeEnv) Violations(uint64) []string { return w.violations }
+func (w *fakeEnv) LatestEvent() *event.Event  { return nil }
 
 // putEntry returns the Raft entry for a put request.
 func putEntry(t testing.TB, index, term int, key, value string) raft.Entry {
@@ -157,7 +158,7 @@ func fiveMembers(t testing.TB) *fakeEnv {
 		{ID: 4, State: raft.StateSnapshot, Next: 1},
 		{ID: 5, Match: 2, Next: 3},
 	}
-	n1.Watchers = []watch.Watcher{{ID: 6, NextRev: 4, State: watch.Unsynced}}
+	n1.Watchers = []watch.Watcher{{ID: 6, NextRev: 4, Position: 3, State: watch.Unsynced}}
 	n4.Raft.Role, n4.Raft.Term, n4.Raft.Vote, n4.Raft.Lead = raft.Candidate, 4, 4, 0
 	v.Links = links(5, [][2]int{{4, 1}, {1, 4}, {4, 2}, {2, 4}, {4, 3}, {3, 4}, {4, 5}, {5, 1}})
 	addTraffic(t, v)

@@ -86,6 +86,9 @@ func actionWords(c *Call) []string {
 			return []string{shellwords.Quote(c.Name)}
 		}
 	}
+	if c.Query != nil {
+		return c.Query.words()
+	}
 	if c.Difference != nil {
 		return c.Difference.words()
 	}

@@ -30,6 +30,21 @@ func PredicateReference() string {
 	for _, g := range event.NameGroups() {
 		fmt.Fprintf(&b, "| %s | %s |\n", g.Title, predicate.CodeList(g.Names))
 	}
+	b.WriteString(sequenceIntro)
+	for _, q := range predicate.Questions {
+		needs := []string{}
+		if q.Members > 0 {
+			needs = append(needs, fmt.Sprintf("%d members", q.Members))
+		}
+		if q.RuleOff != "" {
+			needs = append(needs, "switches "+q.RuleOff+" off")
+		}
+		fmt.Fprintf(&b, "| %s | `%s` | %s |\n", q.Name, q.Source, strings.Join(needs, "; "))
+	}
+	b.WriteString(breakpointIntro)
+	for _, p := range predicate.Presets {
+		fmt.Fprintf(&b, "| %s | `%s` |\n", p.Name, p.Source)
+	}
 	fmt.Fprintf(&b, "\n## Invariants\n\n%s\n\nThe rules that can be disabled are listed in [rules.md](rules.md).\n",
 		predicate.CodeList(predicate.InvariantNames()))
 	return b.String()
@@ -87,5 +102,43 @@ A bare member is short for the by filter: count(restart, n3), count(append_ok(n2
 | text | a substring of the entry, command or note, such as "put x 1" |
 
 | events | names |
+|---|---|
+`
+
+const sequenceIntro = `
+## Searching with find
+
+find tries random faults and requests until a condition comes true, shortens that run and plays it on a new branch.
+
+    find stale-read
+    find figure-8 --from start
+    find split_vote() then count(truncate) >= 1 --runs 500
+
+**A then B** means that A holds, and that B holds after a later event. Only find and break accept it.
+
+**Counting.** In find and break, count, ok, violated and timed_out_commit ignore what happened before the command. After
+then, they ignore what happened until the previous predicate held. Everywhere else they cover the whole run.
+
+The search always crashes, isolates and partitions members, starts elections and writes keys. It adds reads, power
+losses, watches, leases, locks and so on if the condition mentions them, with the tags and keys that the condition uses.
+The same run and the same condition always give the same result. The search is not exhaustive: "not found" is not a
+proof, and a result is short but not necessarily the shortest.
+
+A search takes a predicate literally. resp(r).rev < resp(w).rev, for example, is satisfied by a read that is sent
+before the write, which is not stale. The named questions avoid such answers:
+
+| question | condition | notes |
+|---|---|---|
+`
+
+const breakpointIntro = `
+## Breakpoints
+
+break pauses the run whenever its condition changes from false to true, whether time passes by itself or through run,
+next, step or tick. A breakpoint stays until unbreak removes it. It counts anew after each hit and after each jump in
+the history, so count(elected) >= 1 stops at every election. Breakpoints are not saved or shared, and do not stop
+scripts.
+
+| preset | condition |
 |---|---|
 `

@@ -18,6 +18,7 @@ var specs = slices.Concat(
 	group("lab", []*Spec{chaosSpec, repairSpec, workloadSpec}),
 	group("timers", timerSpecs), group("clients", slices.Concat(clientSpecs, leaseSpecs, []*Spec{txnSpec}, lockSpecs)),
 	group("admin", slices.Concat(authSpecs, memberSpecs, snapshotSpecs, maintenanceSpecs)),
+	group("search", searchSpecs),
 	group("session", slices.Concat(sessionSpecs, sceneSpecs)), group("audience", cueSpecs),
 )
 

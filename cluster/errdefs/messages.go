@@ -23,6 +23,12 @@ var messages = map[Reason]string{
 	NotComparable:     "operands have different types",
 	TooComplex:        "predicate is too complex",
 
+	TooManyBreakpoints: "the session has reached the limit of {n} breakpoints",
+	TooFewMembers:      "{text} needs at least {n} members",
+	NotFound:           "{text} was not found in {n} runs, which is not a proof",
+	SearchOutdated:     "the run has moved on since the search began",
+	NotHere:            "{text} is not available here",
+
 	EmptyCommand:            "command {text} has neither an action nor a request",
 	BadDuration:             "duration {duration} is not between 0 and 24h",
 	BadLoss:                 "loss rate {n}% is not between 0 and 100",

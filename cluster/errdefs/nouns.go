@@ -6,6 +6,7 @@ type Noun string
 // The kinds of names that commands look up.
 const (
 	Branch       Noun = "branch"
+	Breakpoint   Noun = "breakpoint"
 	Command      Noun = "command"
 	Demo         Noun = "demo"
 	Event        Noun = "event"
@@ -22,7 +23,9 @@ const (
 	MessageKind  Noun = "message-kind"
 	Name         Noun = "name"
 	Pane         Noun = "pane"
-	Property     Noun = "part" // a property of an object in a predicate
+	Property     Noun = "part"     // a property of an object in a predicate
+	Preset       Noun = "preset"   // a breakpoint that has a name
+	Question     Noun = "question" // a search that has a name
 	Profile      Noun = "profile"
 	Rule         Noun = "rule"
 	Step         Noun = "step"

@@ -184,6 +184,15 @@ const (
 	CodeCorrupt         Reason = "code-corrupt"
 )
 
+// Reasons that searches and breakpoints report.
+const (
+	TooManyBreakpoints Reason = "too-many-breakpoints"
+	TooFewMembers      Reason = "too-few-members"
+	NotFound           Reason = "not-found-in-runs"
+	SearchOutdated     Reason = "search-outdated"
+	NotHere            Reason = "not-here"
+)
+
 // Reasons that the command-line program reports.
 const (
 	SimulatorCommand   Reason = "simulator-command"

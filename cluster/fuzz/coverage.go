@@ -28,7 +28,7 @@ func (t *Coverage) Add(o *Coverage) {
 }
 
 // sessionGroups holds the groups of commands that act on the session rather than the cluster.
-var sessionGroups = []string{"time", "session", "audience"}
+var sessionGroups = []string{"time", "search", "session", "audience"}
 
 // excluded holds the commands that runs never contain. Rules are disabled only on request, and the commands of external
 // clients are tested in package grpcserver.

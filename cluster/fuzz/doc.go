@@ -6,5 +6,5 @@
 //
 // The workloads and faults are listed in scenarios.txt. Faults outside Raft's fault model, such as a disk that loses
 // synced data, exempt some invariants; see exemptions.go. The rules directory holds a [RuleScenario] for each rule that
-// can be disabled.
+// can be disabled; [OpenCounterexample] plays one for the user.
 package fuzz

@@ -32,12 +32,19 @@ func (s *RuleScenario) Play(dir string, off ...string) (end *Outcome, err error)
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, p.harness.cleanup()) }()
-	for _, line := range s.Lines {
-		if err := p.exec(line); err != nil {
-			return nil, fmt.Errorf("%s: %s: %w", s.Rule, line, err)
-		}
+	if err := p.execAll(s); err != nil {
+		return nil, err
 	}
 	return p.outcome(), nil
+}
+
+func (p *player) execAll(s *RuleScenario) error {
+	for _, line := range s.Lines {
+		if err := p.exec(line); err != nil {
+			return fmt.Errorf("%s: %s: %w", s.Rule, line, err)
+		}
+	}
+	return nil
 }
 
 func (p *player) exec(line string) error {

@@ -14,6 +14,7 @@ type RuleScenario struct {
 	Rule, Description string
 	Config            config.Config // may disable a second rule that would hide the effect of the tested one
 	Lines             []string      // command lines, or the directives described at Play
+	Consequence
 }
 
 // ruleFiles holds the scenarios, each with its expected outcomes with and without the rule.
@@ -41,11 +42,11 @@ func RuleScenarios() (all []RuleScenario, err error) {
 	return all, nil
 }
 
-// parseRuleScenario parses a description in comments, a header such as "rule NAME nodes=5 seed=2 profile=etcd", and the
-// lines up to "----".
+// parseRuleScenario parses a description in comments, a header such as "rule NAME nodes=5 seed=2 profile=etcd", the
+// lines up to "----", and the outcomes that follow.
 func parseRuleScenario(text string) (s RuleScenario, ok bool) {
 	s.Config = config.Config{Nodes: 3, Seed: 1}
-	text, _, ok = strings.Cut(text, "\n----")
+	text, outcomes, ok := strings.Cut(text, "\n----")
 	for line := range strings.SplitSeq(strings.TrimSpace(text), "\n") {
 		why, comment := strings.CutPrefix(line, "# ")
 		head, rule := strings.CutPrefix(line, "rule ")
@@ -62,6 +63,7 @@ func parseRuleScenario(text string) (s RuleScenario, ok bool) {
 			s.Lines = append(s.Lines, line)
 		}
 	}
+	s.parseOutcomes(outcomes, s.Lines)
 	return s, ok && s.Rule != ""
 }
 
@@ -74,6 +76,8 @@ func (s *RuleScenario) set(arg string) {
 		_, _ = fmt.Sscan(value, &s.Config.Seed)
 	case "profile":
 		s.Config.Profile = value
+	case "shows":
+		s.Invariant = value
 	case "covered":
 		s.Config.Off = []string{value}
 	}

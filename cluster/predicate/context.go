@@ -17,6 +17,7 @@ import (
 type evalContext struct {
 	env     Env
 	view    *state.View
+	since   uint64 // ID of the last event to ignore; see Predicate.EvalSince
 	machine vm.VM
 	bound   [maxQuantifiers]raft.ID // the member currently bound to each quantifier
 }

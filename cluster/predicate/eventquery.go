@@ -2,6 +2,7 @@ package predicate
 
 import (
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -57,7 +58,7 @@ func (r *resolver) events(f *Function, n *ast.CallNode) ast.Node {
 	if name == nil {
 		return n
 	}
-	q.name = name.Value
+	q.name, r.eventNames = name.Value, append(r.eventNames, name.Value)
 	for _, arg := range n.Arguments[1:] {
 		r.filter(q, arg)
 	}
@@ -187,11 +188,17 @@ type occurrence struct {
 	texts        func(text string) bool // reports whether the occurrence contains text; may be nil
 }
 
-// countAll counts the matches in the whole history. EventsNamed repeats an event once per occurrence, so consecutive
+// eventsSince returns the events with the given name that count, oldest first; see Predicate.EvalSince.
+func (s *evalContext) eventsSince(name string) []*event.Event {
+	all := s.env.EventsNamed(name)
+	return all[sort.Search(len(all), func(i int) bool { return all[i].ID > s.since }):]
+}
+
+// countAll counts the matches in the history. EventsNamed repeats an event once per occurrence, so consecutive
 // duplicates are skipped.
 func (q *eventQuery) countAll(s *evalContext) int {
 	n, before := 0, (*event.Event)(nil)
-	for _, e := range s.env.EventsNamed(q.name) {
+	for _, e := range s.eventsSince(q.name) {
 		if e != before {
 			n += q.count(s, e)
 		}

@@ -105,8 +105,8 @@ var Functions = slices.Concat(
 		quorumFunctions),
 	inGroup("Log", logFunctions), inGroup("Store", slices.Concat(storeFunctions, leaseFunctions, authFunctions)),
 	inGroup("Clients and watches", clientFunctions), inGroup("Locks and elections", claimFunctions),
-	inGroup("History", historyFunctions), inGroup("Lesson and rules", lessonFunctions), inGroup("",
-		hiddenFunctions),
+	inGroup("History", historyFunctions), inGroup("Incidents", incidentFunctions),
+	inGroup("Lesson and rules", lessonFunctions), inGroup("", hiddenFunctions),
 )
 
 func inGroup(group string, list []Function) []Function {

@@ -51,10 +51,13 @@ var historyFunctions = []Function{
 		Help: "The number of events with this name that match the filters.",
 		call: func(s *evalContext, a []any) (any, error) {
 			q := a[0].(*eventQuery)
-			if !q.filters {
-				return s.env.Count(q.name), nil
+			switch {
+			case q.filters:
+				return q.countAll(s), nil
+			case s.since > 0:
+				return len(s.eventsSince(q.name)), nil
 			}
-			return q.countAll(s), nil
+			return s.env.Count(q.name), nil
 		},
 	},
 	{
@@ -83,7 +86,7 @@ var historyFunctions = []Function{
 }
 
 func (s *evalContext) violated(name string) bool {
-	list := s.env.Violations()
+	list := s.env.Violations(s.since)
 	if name == "all_invariants" {
 		return len(list) > 0
 	}

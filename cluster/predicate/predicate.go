@@ -16,6 +16,7 @@ const MaxSourceLen = 4096
 // Predicate is a compiled boolean expression, created by Compile. It is immutable and safe for concurrent use.
 type Predicate struct {
 	Source   string
+	Events   []string // names of the events that it reads from the history; may have duplicates
 	formula  formula
 	commands Commands
 }
@@ -31,8 +32,10 @@ type Env interface {
 	Commands(name string) int
 	// Answer returns the user's answer to quiz question id (the latest if id is ""), or "" if there is none.
 	Answer(id string) string
-	// Violations returns the names of the violated invariants.
-	Violations() []string
+	// Violations returns the names of the invariants that were violated after the event with the given ID.
+	Violations(since uint64) []string
+	// LatestEvent returns the last event that was executed, or nil at the start.
+	LatestEvent() *event.Event
 }
 
 // Commands maps command names and aliases to canonical command names.
@@ -54,18 +57,23 @@ func Compile(source string, table Commands) (*Predicate, *errdefs.CommandError) 
 	if r.err != nil {
 		return nil, r.err
 	}
-	return &Predicate{Source: source, formula: f, commands: table}, nil
+	events := append(r.eventNames, event.UserCommand.String()) // for asked
+	return &Predicate{Source: source, Events: events, formula: f, commands: table}, nil
 }
 
 // Eval reports whether p holds. A reference to something that does not exist, such as the log of a stopped member, is
 // not an error; see Truth. Eval fails only if the expression is too expensive or evaluation panics.
-func (p *Predicate) Eval(w Env) (holds bool, err error) {
+func (p *Predicate) Eval(w Env) (holds bool, err error) { return p.EvalSince(w, 0) }
+
+// EvalSince is like Eval, but count, ok, violated and timed_out_commit ignore what happened up to and including the
+// event with the given ID.
+func (p *Predicate) EvalSince(w Env, since uint64) (holds bool, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			holds, err = false, fmt.Errorf("%q: %v", p.Source, r)
 		}
 	}()
-	s := evalContext{env: w, view: w.View()}
+	s := evalContext{env: w, view: w.View(), since: since}
 	t, err := p.formula.eval(&s)
 	if err != nil {
 		return false, fmt.Errorf("%q: %w", p.Source, err)

@@ -35,6 +35,8 @@ type resolver struct {
 	config *conf.Config
 	err    *errdefs.CommandError
 
+	eventNames []string // names of the events that the source refers to
+
 	lets   []string     // names declared with let
 	words  []quantifier // quantifiers of the current atom
 	leader bool         // whether the current atom refers to the leader

@@ -216,7 +216,8 @@ func (s *evalContext) watch(op *api.Op) *watchObject {
 		w.State = [...]string{"synced", "unsynced", "victim", "cancelled"}[m.Watchers[i].State]
 		w.Next = int(m.Watchers[i].NextRev)
 		if m.Store != nil {
-			w.Lag = max(0, int(m.Store.Revision)+1-w.Next)
+			// NextRev does not advance while other keys change, so it would make a synced watcher seem to lag.
+			w.Lag = max(0, int(m.Store.Revision-m.Watchers[i].Position))
 		}
 	}
 	return w

@@ -29,15 +29,21 @@ func _() {
 	_ = x[ExportedAll-18]
 	_ = x[Inspected-19]
 	_ = x[Restored-20]
-	_ = x[NumCodes-21]
+	_ = x[BreakpointSet-21]
+	_ = x[BreakpointHolds-22]
+	_ = x[BreakpointHit-23]
+	_ = x[BreakpointRemoved-24]
+	_ = x[BreakpointsListed-25]
+	_ = x[NoBreakpoints-26]
+	_ = x[NumCodes-27]
 }
 
-const _Code_name = "NoneSentMovedInterruptedConditionNotMetMarkedUndoneUndoneAllSwitchedBranchBranchDeletedBranchesListedResetSavedLoadedSharedFollowedShownExportedExportedAllInspectedRestoredNumCodes"
+const _Code_name = "NoneSentMovedInterruptedConditionNotMetMarkedUndoneUndoneAllSwitchedBranchBranchDeletedBranchesListedResetSavedLoadedSharedFollowedShownExportedExportedAllInspectedRestoredBreakpointSetBreakpointHoldsBreakpointHitBreakpointRemovedBreakpointsListedNoBreakpointsNumCodes"
 
-var _Code_index = [...]uint8{0, 4, 8, 13, 24, 39, 45, 51, 60, 74, 87, 101, 106, 111, 117, 123, 131, 136, 144, 155, 164, 172, 180}
+var _Code_index = [...]uint16{0, 4, 8, 13, 24, 39, 45, 51, 60, 74, 87, 101, 106, 111, 117, 123, 131, 136, 144, 155, 164, 172, 185, 200, 213, 230, 247, 260, 268}
 
 func (i Code) String() string {
-	if i < 0 || i > 21 {
+	if i < 0 || i > 27 {
 		return "Code(" + strconv.FormatInt(int64(i), 10) + ")"
 	}
 	idx := uint64(i) - 0

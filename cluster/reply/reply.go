@@ -20,6 +20,8 @@ type Result struct {
 	Request  Request
 	Snapshot Snapshot
 	Branches []Branch
+
+	Breakpoints []Breakpoint
 }
 
 //go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Code -output names_string.go
@@ -29,28 +31,34 @@ type Code uint8
 
 // The result codes. Their names are catalog keys in package i18n.
 const (
-	None            Code = iota // the session has nothing to report
-	Sent                        // a client sent Request
-	Moved                       // the session moved to another position in history
-	Interrupted                 // stopped after N events; repeating the command continues
-	ConditionNotMet             // the awaited predicate did not become true
-	Marked                      // the mark Text was set
-	Undone                      // the command Text was undone
-	UndoneAll                   // N commands issued by one key press were undone
-	SwitchedBranch              // the session switched to a branch or created one
-	BranchDeleted               // the branch Text was deleted
-	BranchesListed              // Branches lists the branches
-	Reset                       // the command Text started a new run
-	Saved                       // the session was saved to the file Text
-	Loaded                      // the session was loaded from the file Text
-	Shared                      // Text is the share code
-	Followed                    // tracing started for the write labeled Text
-	Shown                       // the view Text is shown
-	Exported                    // the data directory of Member was exported to Text
-	ExportedAll                 // N data directories were exported to Text
-	Inspected                   // Snapshot describes a snapshot file
-	Restored                    // N members were restored from Snapshot, in the file Text
-	NumCodes                    // number of codes
+	None              Code = iota // the session has nothing to report
+	Sent                          // a client sent Request
+	Moved                         // the session moved to another position in history
+	Interrupted                   // stopped after N events; repeating the command continues
+	ConditionNotMet               // the awaited predicate did not become true
+	Marked                        // the mark Text was set
+	Undone                        // the command Text was undone
+	UndoneAll                     // N commands issued by one key press were undone
+	SwitchedBranch                // the session switched to a branch or created one
+	BranchDeleted                 // the branch Text was deleted
+	BranchesListed                // Branches lists the branches
+	Reset                         // the command Text started a new run
+	Saved                         // the session was saved to the file Text
+	Loaded                        // the session was loaded from the file Text
+	Shared                        // Text is the share code
+	Followed                      // tracing started for the write labeled Text
+	Shown                         // the view Text is shown
+	Exported                      // the data directory of Member was exported to Text
+	ExportedAll                   // N data directories were exported to Text
+	Inspected                     // Snapshot describes a snapshot file
+	Restored                      // N members were restored from Snapshot, in the file Text
+	BreakpointSet                 // breakpoint N, with the condition Text, was set
+	BreakpointHolds               // like BreakpointSet, but the condition is already true
+	BreakpointHit                 // the run stopped at breakpoint N, with the condition Text
+	BreakpointRemoved             // breakpoint N, with the condition Text, was removed
+	BreakpointsListed             // Breakpoints lists the breakpoints
+	NoBreakpoints                 // there are no breakpoints
+	NumCodes                      // number of codes
 )
 
 // Request describes the client operations that a command started.
@@ -81,4 +89,16 @@ type Branch struct {
 	EndAt    clock.Time
 	Commands int // number of user commands, including those inherited from the parent
 	Current  bool
+}
+
+// Breakpoint describes a condition at which a running session stops.
+type Breakpoint struct {
+	ID        int    // number by which the user removes it, starting at 1
+	Condition string // name of a preset, or the source of a predicate.Sequence
+	Hits      int    // number of times that the condition has become true
+}
+
+// Hit returns the result that reports that the run has stopped at b.
+func (b *Breakpoint) Hit() *Result {
+	return &Result{Code: BreakpointHit, N: int64(b.ID), Text: b.Condition}
 }

@@ -159,6 +159,9 @@ func (s *Session) Branches() []Branch {
 	return out
 }
 
+// BranchName returns the name of the current branch.
+func (s *Session) BranchName() string { return s.cur.name }
+
 // Fork creates a branch at the current position and switches to it. If name is empty, a name is generated.
 func (s *Session) Fork(name string) error {
 	if name != "" {

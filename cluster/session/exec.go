@@ -47,6 +47,7 @@ func (s *Session) Do(c control.Command) error {
 	s.unsaved = true
 	s.count(command.SpecOf(c.Text).Name, e.InjectsFault(), 1)
 	err := s.commitEvent(s.cur.events.next())
+	s.checkBreakpoints(s.Event(s.pos))
 	s.steps = steps{s.cur, s.detail, before, s.currentInstant()} // a step back returns to just before the command
 	return err
 }

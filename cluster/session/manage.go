@@ -42,6 +42,12 @@ func (s *Session) manage(c *command.Call) (reply.Result, error) {
 		return s.execRepeat(c)
 	case command.Serve: // only the UI may start serving, never a script
 		return reply.Result{}, &errdefs.CommandError{Reason: errdefs.NotServing}
+	case command.Break:
+		return s.setBreakpoint(c)
+	case command.Unbreak:
+		return s.removeBreakpoint(c.Name)
+	case command.Find, command.Counterexample, command.Invariants: // handled by the user interfaces
+		return reply.Result{}, &errdefs.CommandError{Reason: errdefs.NotHere, Text: c.Spec.Name}
 	case command.Show:
 		return reply.Result{Code: reply.Shown, Text: c.Name}, nil
 	case command.Requests, command.Help, command.Glossary, // handled by package tui
@@ -102,6 +108,7 @@ func (s *Session) replaceBy(fresh *Session) error {
 	fresh.detail, fresh.counted, fresh.answers, fresh.latest = s.detail, s.counted, s.answers, s.latest
 	// The new session contains nothing that external clients have observed, so it will report a rewrite of history.
 	fresh.eventBudget, fresh.external = s.eventBudget, s.external
+	fresh.breakpoints = s.breakpoints
 	*s = *fresh
 	s.checkedState = func() invariant.State { return s.live }
 	return err

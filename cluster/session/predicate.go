@@ -84,9 +84,20 @@ func (w predicateState) Answer(id string) string {
 // lessonNames maps invariant names to the aliases that lessons use.
 var lessonNames = map[string]string{"persist_before_send": "ack_after_fsync", "commit_monotonic": "index_monotonic"}
 
-func (w predicateState) Violations() []string {
+func (w predicateState) LatestEvent() *event.Event { return w.s.Event(w.s.pos) }
+
+func (w predicateState) Violations(since uint64) []string {
+	return violatedSince(w.s.Violations(), since)
+}
+
+// violatedSince returns the names and aliases of the invariants that were violated after the event with the given ID,
+// or at any time if that is 0.
+func violatedSince(all []Violation, since uint64) []string {
 	var names []string
-	for _, v := range w.s.Violations() {
+	for _, v := range all {
+		if since > 0 && v.Event <= since {
+			continue
+		}
 		names = append(names, v.Name)
 		if also, ok := lessonNames[v.Name]; ok {
 			names = append(names, also)

@@ -147,7 +147,7 @@ func (s *Session) RunUntil(p *predicate.Predicate, limit clock.Time) (bool, erro
 
 // advanceBy advances to the next event, or to time t if no event occurs by then.
 func (s *Session) advanceBy(t clock.Time) (e *event.Event, err error) {
-	if s.eventDue(t) {
+	if s.eventDue(t) || s.breakpoints.hit != nil { // after a hit, time must not pass either
 		e, err = s.advance(t)
 	} else {
 		err = s.beyondHorizon(t)

@@ -164,12 +164,21 @@ func (s *Session) replay() error {
 
 // advance replays or records the next event. It returns nil if no event occurs by until.
 func (s *Session) advance(until clock.Time) (*event.Event, error) {
+	if s.breakpoints.hit != nil {
+		return nil, errBreakpoint
+	}
 	if err := s.spend(s.live); err != nil {
 		return nil, err
 	}
 	if err := s.beyondHorizon(until); err != nil {
 		return nil, err
 	}
+	e, err := s.replayOrRecord(until)
+	s.checkBreakpoints(e)
+	return e, err
+}
+
+func (s *Session) replayOrRecord(until clock.Time) (*event.Event, error) {
 	if s.pos >= s.cur.end() {
 		return s.record(until)
 	}

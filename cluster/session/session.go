@@ -63,6 +63,7 @@ type Session struct {
 	scratch      event.Event // output buffer for replayed events
 	lookahead    *lookahead  // nil until PeekMilestone needs it
 	steps        steps
+	breakpoints  breakpoints
 	checkedState func() invariant.State // returns the state that the checker inspects
 
 	external externalState

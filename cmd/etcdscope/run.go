@@ -217,7 +217,7 @@ func (h *runCmd) printResult(out *bufio.Writer, s *session.Session, c *command.C
 			h.printed[s.Pos()] += "— " + words + "\n"
 		}
 		return
-	case command.Share, command.Branches, command.SnapshotStatus, command.Twin:
+	case command.Share, command.Branches, command.SnapshotStatus, command.Twin, command.Find, command.Invariants:
 	case command.Glossary:
 		var err error
 		if text, err = glossary.Explain(h.app.outputLang(), c.Name); err != nil {

@@ -16,6 +16,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/manual"
+	"etcdscope/lessons/i18n/searchtext"
 	"etcdscope/lessons/talk"
 	"etcdscope/tui/plain"
 	"etcdscope/tui/twin"
@@ -227,6 +228,10 @@ func (w *setup) execLine(s *session.Session, line string, reply func(*session.Se
 // execCall executes a parsed command and returns its output.
 func (w *setup) execCall(s *session.Session, c *command.Call) (out string, err error) {
 	switch {
+	case c.Action == command.Find:
+		return w.execFind(s, c.Query)
+	case c.Action == command.Invariants:
+		return strings.Join(searchtext.InvariantLines(w.app.outputLang(), s.Violations()), "\n"), nil
 	case c.Action != command.Twin:
 		result, err := s.Run(c)
 		return i18n.Result(w.app.outputLang(), &result), err

@@ -13,6 +13,7 @@ import (
 
 // errorSources are the directories whose code returns command errors.
 var errorSources = []string{
+	"../../cluster/find",
 	"../../cluster", "../../cluster/client", "../../cluster/config", "../../cluster/api", "../../cluster/predicate",
 	"../../cluster/command", "../../cluster/command/shellwords", "../../cluster/server", "../../cluster/session",
 	"../../tui/twin", "../../tui/link", "../../cmd/etcdscope",

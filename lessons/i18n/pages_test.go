@@ -84,7 +84,8 @@ checked after every event.
 // groupTitles are the headings of docs/commands.md.
 var groupTitles = map[string]string{
 	"time": "Time", "nodes": "Members", "network": "Network", "lab": "Load and chaos", "timers": "Election timers",
-	"clients": "Clients", "admin": "Administration", "session": "Session", "audience": "Presentation",
+	"clients": "Clients", "admin": "Administration", "session": "Session",
+	"search": "Search and breakpoints", "audience": "Presentation",
 }
 
 // commandsPage renders docs/commands.md: every command by group, with usage, help, flags and an example.
@@ -144,5 +145,5 @@ A line that starts with # is a comment, and so is the rest of a line after "# " 
 
 // groups lists the groups of commands in the order of docs/commands.md.
 func groups() []string {
-	return []string{"time", "nodes", "network", "timers", "clients", "admin", "session", "audience"}
+	return []string{"time", "nodes", "network", "timers", "clients", "admin", "search", "session", "audience"}
 }

@@ -47,6 +47,7 @@ func formatResult(l Lang, a *reply.Result, text string) string {
 		"event", Number(a.Event), "at", a.At.String(), "branch", a.Branch,
 		"text", a.Text, "n", Number(a.N), "member", Member(a.Member),
 		"asked", Request(l, &a.Request), "via", strings.Join(MemberNames(a.Request.Via), " "),
+		"breakpoints", breakpoints(l, a.Breakpoints),
 		"branches", branches(l, a.Branches), "members", Text("count.members").In(l, "n", Number(a.N)),
 		"hash", fmt.Sprintf("%x", s.Hash), "revision", Number(s.Revision), "keys", Number(s.Keys),
 		"size", apitext.Bytes(s.Size), "version", s.Version,
@@ -82,6 +83,15 @@ func branches(l Lang, all []reply.Branch) string {
 			"star", star, "name", fmt.Sprintf("%-8s", b.Name), "end", Number(b.End), "at", b.EndAt.String(),
 			"commands", Text("count.commands").In(l, "n", Number(b.Commands)), "parent", b.Parent, "fork", Number(b.ForkAt),
 		)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// breakpoints lists the breakpoints, one per line.
+func breakpoints(l Lang, all []reply.Breakpoint) string {
+	lines := make([]string, len(all))
+	for i, b := range all {
+		lines[i] = Text("break.line").In(l, "id", Number(b.ID), "condition", b.Condition, "n", Number(b.Hits))
 	}
 	return strings.Join(lines, "\n")
 }

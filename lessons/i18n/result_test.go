@@ -17,6 +17,8 @@ func TestEveryResultHasText(t *testing.T) {
 			Request:  reply.Request{First: 1, Last: 2, Command: "put", Key: "a", Via: []raft.ID{1, 3}},
 			Snapshot: reply.Snapshot{Hash: 10, Revision: 4, Keys: 1, Size: 2000, Version: "3.7.0"},
 			Branches: []reply.Branch{{Name: "branch-A", Commands: 1, Current: true}},
+
+			Breakpoints: []reply.Breakpoint{{ID: 1, Condition: "election", Hits: 2}},
 		}
 		checkText(t, fmt.Sprint("result ", code), String{Result(English, a), Result(Chinese, a)})
 	}

@@ -32,19 +32,18 @@ func Rule(l Lang, id string) string {
 	return rules[id][l]
 }
 
-// StarterRule is a rule that suits a first experiment: without it, something visibly fails within a minute.
+// StarterRule is a rule that suits a first experiment: its counterexample is short and easy to follow.
 type StarterRule struct {
 	Name        string
 	Consequence String // what fails without the rule
-	Steps       String // how to provoke the failure
 }
 
 // StarterRules lists the rules to try first, starting with the simplest.
 var StarterRules = starterRules()
 
 func starterRules() (all []StarterRule) {
-	for _, name := range Keys("first-rule.*.press") {
-		all = append(all, StarterRule{name, Text("first-rule." + name), Text("first-rule." + name + ".press")})
+	for _, name := range Keys("first-rule.*") {
+		all = append(all, StarterRule{name, Text("first-rule." + name)})
 	}
 	return all
 }

@@ -14,6 +14,5 @@ func TestStarterRules(t *testing.T) {
 		}
 		checkText(t, r.Name, r.Consequence)
 		i18ntest.CheckSentence(t, r.Consequence.In(English), r.Consequence.In(Chinese))
-		checkText(t, r.Name, r.Steps)
 	}
 }

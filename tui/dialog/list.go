@@ -10,6 +10,7 @@ type Choice struct {
 	Name, Note string
 	Mark       string // prefix of the name, such as a check mark
 	Do         func()
+	Play       func() // the action of the p key, after the list has closed; may be nil
 }
 
 // List is a dialog for choosing one of several items.
@@ -17,6 +18,7 @@ type List struct {
 	search
 	Title    string
 	Intro    []string // paragraphs shown above the choices
+	Hints    string   // key hints below the choices, if not the usual ones
 	Choices  []Choice
 	Selected int
 	first    int    // index of the first visible choice
@@ -51,6 +53,12 @@ func (l *List) Key(st *Stack, key string) bool {
 		l.Selected = max(l.Selected-10, 0)
 	case "enter", "space":
 		l.choose(st)
+	case "p":
+		if l.Selected >= len(l.Choices) || l.Choices[l.Selected].Play == nil {
+			return false
+		}
+		st.Close()
+		l.Choices[l.Selected].Play()
 	case "/":
 		if l.OpenFull != nil {
 			st.Close()
@@ -109,7 +117,7 @@ func (l *List) ScreenText(st *Stack, s *Screen) screentext.Page {
 
 // Draw implements Dialog.
 func (l *List) Draw(s *Screen, r frame.Rect) {
-	width := frame.Width(l.Title) + 6
+	width := max(frame.Width(l.Title)+6, frame.Width(l.Hints)+4)
 	var above []string
 	for _, p := range l.Intro {
 		above = append(above, frame.Wrap(p, min(56, r.W-6))...)

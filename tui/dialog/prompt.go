@@ -29,7 +29,7 @@ type Prompt struct {
 	options []string
 	picked  int
 	stem    string // the prefix that options complete
-	Label   string // "" for a command, "break" for a predicate, "answer" for an answer
+	Label   string // "" for a command, "answer" for an answer
 	err     *errdefs.CommandError
 	Message string // error message for the line
 	full    bool   // whether the latest insertion exceeded promptLimit
@@ -207,18 +207,12 @@ func (p *Prompt) complete(l i18n.Lang, v *state.View, by int) {
 }
 
 func (p *Prompt) completions(v *state.View, stem string) []string {
-	if p.Label == "break" {
-		stem = "run until " + stem
-	}
 	return command.Complete(stem, v)
 }
 
 // label returns the text shown before the line.
 func (p *Prompt) label(s *Screen) string {
-	switch p.Label {
-	case "break":
-		return s.text("dialog.break-when")
-	case "answer":
+	if p.Label == "answer" {
 		return s.text("dialog.answer")
 	}
 	return ":"
@@ -295,10 +289,7 @@ func (p *Prompt) Help(l i18n.Lang) (text string, bad bool) {
 	if spec := TypedSpec(p.Value()); spec.Name != "" && p.Label == "" {
 		return spec.Usage + "   " + manual.Help(spec)[l], false
 	}
-	switch p.Label {
-	case "break":
-		return i18n.Text("dialog.break-help")[l], false
-	case "answer":
+	if p.Label == "answer" {
 		return i18n.Text("dialog.answer-help")[l], false
 	}
 	return i18n.Text("dialog.prompt-help")[l], false

@@ -4,14 +4,17 @@ import (
 	"slices"
 
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/fuzz"
 	"etcdscope/lessons/i18n"
+	"etcdscope/lessons/i18n/searchtext"
 )
 
-// RuleMenu lets the user switch rules off and on.
+// RuleMenu lets the user switch rules off and on, and play their counterexamples.
 type RuleMenu struct {
 	Host
-	On      func(rule string) bool
-	Command func(line string)
+	On       func(rule string) bool
+	Command  func(line string)
+	Examples []fuzz.RuleScenario // the counterexample of each rule
 }
 
 // Show opens the menu. It lists the rules recommended for beginners, each labelled with the failure that it prevents,
@@ -19,9 +22,8 @@ type RuleMenu struct {
 func (m *RuleMenu) Show() {
 	all := config.Rules()
 	whole := func() { m.listAll("", "") }
-	l := &List{Title: m.Message("rules-menu.title"), Reopen: m.Show, OpenFull: whole, Intro: []string{
-		m.Message("rules-menu.first"),
-	}}
+	l := &List{Title: m.Message("rules-menu.title"), Reopen: m.Show, OpenFull: whole}
+	l.Intro, l.Hints = []string{m.Message("rules-menu.first")}, m.Message("rules-menu.keys")
 	for i := range i18n.StarterRules {
 		l.Choices = append(l.Choices, m.starterRule(&i18n.StarterRules[i], m.On(i18n.StarterRules[i].Name)))
 	}
@@ -31,6 +33,8 @@ func (m *RuleMenu) Show() {
 			l.Choices = append(l.Choices, m.ruleOff(r.Name, r.Name))
 		}
 	}
+	off := string(m.theme().Glyph.No) + " "
+	l.Selected = max(0, slices.IndexFunc(l.Choices, func(c Choice) bool { return c.Mark == off }))
 	name := m.Message("rules-menu.all", "n", len(all))
 	l.Choices = append(l.Choices, Choice{Mark: "  ", Name: name, Note: "/", Do: whole})
 	m.Open(l)
@@ -42,9 +46,9 @@ func (m *RuleMenu) starterRule(r *i18n.StarterRule, on bool) Choice {
 	if !on {
 		return m.ruleOff(r.Name, r.Consequence.In(l))
 	}
-	return Choice{Mark: "  ", Name: r.Consequence.In(l), Note: r.Name, Do: func() {
+	return Choice{Mark: "  ", Name: r.Consequence.In(l), Note: r.Name, Play: m.play(r.Name), Do: func() {
 		m.Command("rule " + r.Name + " off")
-		m.Notify(r.Steps.In(l))
+		m.Notify(m.Message("counterexample.offer", "rule", r.Name))
 	}}
 }
 
@@ -52,7 +56,7 @@ func (m *RuleMenu) starterRule(r *i18n.StarterRule, on bool) Choice {
 func (m *RuleMenu) ruleOff(name, text string) Choice {
 	return Choice{
 		Mark: string(m.theme().Glyph.No) + " ", Name: text, Note: name + m.Message("rules-menu.off"),
-		Do: func() { m.Command("rule " + name + " on") },
+		Do: func() { m.Command("rule " + name + " on") }, Play: m.play(name),
 	}
 }
 
@@ -60,6 +64,7 @@ func (m *RuleMenu) ruleOff(name, text string) Choice {
 func (m *RuleMenu) listAll(at, query string) {
 	l := &List{
 		Title: m.Message("rules-menu.title"), Intro: []string{m.Message("rules-menu.what-for"), m.Message("rules-menu.twin")},
+		Hints: m.Message("rules-menu.keys"),
 	}
 	for _, r := range config.Rules() {
 		l.Choices = append(l.Choices, m.ruleChoice(l, r, m.On(r.Name)))
@@ -81,9 +86,17 @@ func (m *RuleMenu) ruleChoice(l *List, r config.Rule, on bool) Choice {
 		danger = string(m.theme().Glyph.Warn) + " "
 	}
 	whole := i18n.Rule(m.lang(), r.Name) + " (" + r.Source + ")"
-	return Choice{Mark: mark + " " + danger, Name: r.Name, Note: whole, Do: func() {
+	if i := slices.IndexFunc(m.Examples, func(s fuzz.RuleScenario) bool { return s.Rule == r.Name }); i >= 0 {
+		whole += " " + searchtext.Announcement(m.lang(), &m.Examples[i])
+	}
+	return Choice{Mark: mark + " " + danger, Name: r.Name, Note: whole, Play: m.play(r.Name), Do: func() {
 		m.Close()
 		m.Command(line)
 		m.listAll(r.Name, l.Query)
 	}}
+}
+
+// play returns the action that plays a rule's counterexample.
+func (m *RuleMenu) play(rule string) func() {
+	return func() { m.Command("counterexample " + rule) }
 }

@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -87,24 +88,18 @@ func (l *List) Current() string {
 
 // drawSearch draws the query or the key hints below the choices.
 func (l *List) drawSearch(s *Screen, r frame.Rect) {
-	keys := s.text("dialog.list-open")
-	switch {
-	case l.all == nil:
-	case l.typing, l.Query != "":
-		keys = fmt.Sprintf("/%s   %d/%d   ", l.Query, len(l.Choices), len(l.all))
-		if l.typing {
-			keys += s.text("dialog.search-done")
-		} else {
-			keys += s.text("dialog.search-switch")
-		}
-	default:
-		keys = s.text("dialog.list-switch")
+	keys := cmp.Or(l.Hints, s.text("dialog.list-open"))
+	if l.typing {
+		keys = s.text("dialog.search-done")
+	}
+	if l.typing || l.Query != "" {
+		keys = fmt.Sprintf("/%s   %d/%d   %s", l.Query, len(l.Choices), len(l.all), keys)
 	}
 	screentext.DrawKeys(s.Frame, r, s.Theme.Faint, keys)
 }
 
 // moreRows is the number of rows for the full note of the selected choice.
-const moreRows = 2
+const moreRows = 3
 
 // drawMore draws the note of the selected choice, which may be truncated in its row.
 func (l *List) drawMore(s *Screen, r frame.Rect) {

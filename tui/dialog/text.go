@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"cmp"
 	"strings"
 
 	"etcdscope/tui/frame"
@@ -10,8 +11,11 @@ import (
 // Text is a dialog that shows scrollable text.
 type Text struct {
 	NoClick
-	Title string
-	Body  string
+	Title   string
+	Body    string
+	Hints   string // key hints, if not the usual ones
+	OnEnter func() // called after enter has closed the dialog; may be nil
+
 	first int
 	lines []string
 	width int
@@ -40,7 +44,9 @@ func (t *Text) Key(st *Stack, key string) bool {
 	case "end":
 		t.first = len(t.lines)
 	case "esc", "q", "enter", "?", "w":
-		st.Close()
+		if st.Close(); key == "enter" && t.OnEnter != nil {
+			t.OnEnter()
+		}
 	default:
 		return false
 	}
@@ -67,12 +73,12 @@ func (t *Text) Draw(s *Screen, r frame.Rect) {
 	if len(t.lines) > t.page {
 		more = s.text("dialog.text-scroll")
 	}
-	screentext.DrawKeys(s.Frame, foot, s.Theme.Faint, more)
+	screentext.DrawKeys(s.Frame, foot, s.Theme.Faint, cmp.Or(t.Hints, more))
 }
 
 // ScreenText implements Dialog.
 func (t *Text) ScreenText(_ *Stack, s *Screen) screentext.Page {
-	p := screentext.Page{Title: t.Title, Choices: screentext.ParseKeys(s.text("dialog.text-close"))}
+	p := screentext.Page{Title: t.Title, Choices: screentext.ParseKeys(cmp.Or(t.Hints, s.text("dialog.text-close")))}
 	for line := range strings.SplitSeq(t.Body, "\n") {
 		if line != "" {
 			p.Lines = append(p.Lines, screentext.Line{Text: line})

@@ -43,15 +43,15 @@ func (t *repl) execute(line string) bool {
 		t.rules()
 		return false
 	}
-	if !t.confirmed(call) {
+	if t.search(call) || !t.confirmed(call) {
 		return false
 	}
 	defer t.reportRestore()
 	t.spoke, t.ends, t.warned, t.sent = false, false, false, false
 	before, was := t.membersWithoutFsync(), t.describeCurrent()
-	err = t.runAndReport(call)
-	for n := 0; n < quietStops && t.quiet(call, was) && err == nil; n++ {
-		err = t.runAndReport(call)
+	hit, err := t.runAndReport(call)
+	for n := 0; n < quietStops && t.quiet(call, was) && err == nil && !hit; n++ {
+		hit, err = t.runAndReport(call)
 	}
 	t.trackRequests()
 	if err == nil {
@@ -101,10 +101,13 @@ func (t *repl) describeCurrent() string {
 	return t.situationText(&m)
 }
 
-// runAndReport runs call and narrates its effects.
-func (t *repl) runAndReport(call *command.Call) error {
-	before := t.s.Pos()
-	result, err := t.run(call)
+// runAndReport runs call and narrates its effects. It reports whether the run stopped at a breakpoint.
+func (t *repl) runAndReport(call *command.Call) (stopped bool, err error) {
+	before, result := t.s.Pos(), reply.Result{}
+	hit, err := t.s.WithBreakpoints(func() (err error) {
+		result, err = t.run(call)
+		return err
+	})
 	switch {
 	case !movesForward(call) || t.s.Pos() < before:
 		if t.s.Event(t.s.Pos()) != t.last {
@@ -117,6 +120,9 @@ func (t *repl) runAndReport(call *command.Call) error {
 	}
 	switch {
 	case err != nil:
+	case hit != nil:
+		t.sentence(i18n.Result(t.lang(), hit.Hit()) + t.text("word.full-stop"))
+		t.spoke = true
 	case call.Action == command.Follow:
 		t.printLines(RequestPath(t.lang(), t.s, result.Text))
 	case call.Action == command.Requests:
@@ -126,7 +132,7 @@ func (t *repl) runAndReport(call *command.Call) error {
 			t.print(out)
 		}
 	}
-	return err
+	return hit != nil, err
 }
 
 // run passes call to the lesson, if there is one, or else to the session.

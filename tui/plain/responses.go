@@ -25,8 +25,8 @@ func (t *repl) trackRequests() {
 // shell advances time until etcdctl would have exited, and prints its output.
 func (t *repl) shell() error {
 	var err error
-	for t.printer.Blocking(t.s.View()) && err == nil {
-		err = t.runAndReport(&command.Call{Action: command.RunFor, Duration: t.s.Config().Timing.Tick})
+	for stopped := false; t.printer.Blocking(t.s.View()) && err == nil && !stopped; {
+		stopped, err = t.runAndReport(&command.Call{Action: command.RunFor, Duration: t.s.Config().Timing.Tick})
 	}
 	for _, out := range t.printer.Print(t.s.View()) {
 		t.print(strings.TrimSuffix(out.Text, "\n"))

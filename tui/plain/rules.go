@@ -5,12 +5,11 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// rules suggests rules to disable first, and how to provoke a failure without each.
+// rules suggests rules to disable first, and says what fails without each.
 func (t *repl) rules() {
 	t.say("plain.rules-begin")
 	for _, r := range i18n.StarterRules {
-		t.say("plain.rule-try", "name", r.Name, "without", r.Consequence[t.lang()],
-			"how", i18n.Typed("first-rule." + r.Name + ".press")[t.lang()])
+		t.say("plain.rule-try", "name", r.Name, "without", r.Consequence[t.lang()])
 	}
 	t.say("plain.rules-end")
 }

@@ -30,7 +30,7 @@ type Input struct {
 type Status struct {
 	Title      string // name of the run or lesson
 	Speed      string // playback speed while running, such as "2x"; may be empty
-	Breakpoint string // source of the breakpoint predicate, or ""
+	Breakpoint string // summary of the breakpoints, or ""
 	Invariants int    // number of invariants that are checked
 	Violations int    // number of invariants that are violated
 }
