@@ -3,7 +3,7 @@ scope: demo
 
 bootstrap:
   dcs:
-    ttl: 20          # seconds for which the leader key outlives its last renewal; the shortest that Patroni allows
+    ttl: 30          # seconds for which the leader key outlives its last renewal; Patroni's default
     loop_wait: 2     # seconds between renewals
     retry_timeout: 9 # seconds for which the primary tries to reach etcd before it demotes itself
   initdb: [no-sync, {encoding: UTF8}, {locale: C}, {auth: scram-sha-256}]
