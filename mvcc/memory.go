@@ -142,3 +142,11 @@ func (op Op) MemoryBytes() int64 {
 	}
 	return KeyValueMemory + sum
 }
+
+// FileBytes estimates the size of the backend's file, which is 0 until a clone is first used.
+func (b *Backend) FileBytes() int64 {
+	if b.db == nil {
+		return 0
+	}
+	return b.Size()
+}

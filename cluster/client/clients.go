@@ -14,14 +14,15 @@ import (
 
 // Clients holds all simulated clients and their operations.
 type Clients struct {
-	env    Env
-	Config *config.Config
-	list   []*client // sorted by ID
-	Ops    []*api.Op // pending and recent operations, oldest first
-	lastOp api.OpID
-	tokens []login // tokens issued to external clients; shared with clones
-	large  bool    // whether an operation may have become large since the last evictLarge
-	opsNew bool    // whether Ops changed since the last view
+	env       Env
+	Config    *config.Config
+	list      []*client // sorted by ID
+	Ops       []*api.Op // pending and recent operations, oldest first
+	lastOp    api.OpID
+	lastFound int     // index in Ops of the latest lookup, which is usually repeated
+	tokens    []login // tokens issued to external clients; shared with clones
+	large     bool    // whether an operation may have become large since the last evictLarge
+	opsNew    bool    // whether Ops changed since the last view
 	// owner identifies this copy of Clients; each clone gets a new pointer. Only the slices of operations that carry the
 	// same pointer may be appended to in place.
 	owner *int

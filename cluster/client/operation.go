@@ -77,10 +77,17 @@ func (c *Clients) register(op *api.Op, cl *client) {
 
 // Op returns the operation with the given ID and its index in Ops, or nil if it has been evicted.
 func (c *Clients) Op(id api.OpID) (*api.Op, int) {
+	if i := c.lastFound; i < len(c.Ops) && c.Ops[i].ID == id {
+		return c.Ops[i], i
+	} else if i++; i < len(c.Ops) && c.Ops[i].ID == id { // the watchers of a key are served in order
+		c.lastFound = i
+		return c.Ops[i], i
+	}
 	i, ok := slices.BinarySearchFunc(c.Ops, id, func(o *api.Op, id api.OpID) int { return int(o.ID) - int(id) })
 	if !ok {
 		return nil, 0
 	}
+	c.lastFound = i
 	return c.Ops[i], i
 }
 

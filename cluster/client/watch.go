@@ -129,6 +129,9 @@ func (c *Clients) HandleWatchEvent(it *event.ScheduledEvent, e *event.Event) boo
 	return true
 }
 
+// crowded is the number of operations from which the watches of external clients keep only their latest events.
+const crowded = 4 * opsRetained
+
 // makeRoom drops the events that a watch has received so far if they are too large to keep, before it receives another
 // n bytes. Those of an external client have already been forwarded, so only a few are kept.
 func (c *Clients) makeRoom(o *api.Op, n int64) {
@@ -136,7 +139,7 @@ func (c *Clients) makeRoom(o *api.Op, n int64) {
 	if o.Caller.External() {
 		limit, c.large = largeResponse, c.large || n > largeResponse
 	}
-	if o.ReceivedBytes > limit {
+	if o.ReceivedBytes > limit || o.Caller.External() && len(c.Ops) > crowded {
 		o.Received, o.ReceivedBytes = nil, 0
 	}
 	o.ReceivedBytes += n
@@ -148,9 +151,12 @@ const maxReceived = 4096
 // receive appends a batch of watch events to o.Received. The slice can be shared with views and clones, so it is copied
 // first unless this copy of Clients owns it.
 func (c *Clients) receive(o *api.Op, b *watch.Response) {
-	if o.Owner != c.owner {
-		o.Received, o.Owner = append(o.Received[:len(o.Received):len(o.Received)], b.Events...), c.owner
-	} else {
+	switch {
+	case len(o.Received) == 0:
+		o.Received = slices.Clip(b.Events) // immutable, so the first append copies it
+	case o.Owner != c.owner:
+		o.Received, o.Owner = append(slices.Clip(o.Received), b.Events...), c.owner
+	default:
 		o.Received = append(o.Received, b.Events...)
 	}
 	if len(o.Received) > maxReceived {

@@ -21,6 +21,9 @@ import (
 // ErrNoSuchRequest is returned by FromExternal for a request type that the server does not implement.
 var ErrNoSuchRequest = wire.ErrUnsupportedRequest
 
+// UnmarshalRequest decodes a gRPC request from an external client. It fails if the result would take too much memory.
+func UnmarshalRequest(data []byte, m proto.Message) error { return wire.Unmarshal(data, m) }
+
 // FromExternal converts a gRPC request from an external client into a command. The command's text is an ordinary
 // command line, such as "put x 1", if parsing that line yields exactly the same request. Otherwise the text is a "call"
 // command that embeds the encoded message.

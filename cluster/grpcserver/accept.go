@@ -80,7 +80,7 @@ func (c *conn) hold(r *bufio.Reader) bool {
 
 // handOver performs the TLS handshake, if any, and reports whether one of the servers has taken the connection.
 func (c *conn) handOver(s *sniffedConn) bool {
-	if c.SetReadDeadline(time.Now().Add(handshakeTimeout)) != nil {
+	if c.SetReadDeadline(time.Now().Add(handshakeTimeout)) != nil || !c.admit(s.unread) {
 		return false
 	}
 	if c.tls != nil {
@@ -99,7 +99,7 @@ func (c *conn) handOver(s *sniffedConn) bool {
 		return false
 	}
 	if string(first) == http2.ClientPreface[:method] {
-		return c.grpc.put(s)
+		return c.grpc.put(&sniffedConn{Conn: c.metered(s), auth: s.auth})
 	}
 	c.isHTTP = true
 	return c.http.put(s)

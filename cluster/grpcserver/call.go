@@ -34,18 +34,25 @@ type call struct {
 	connectedAt time.Time   // when the connection was opened
 	deadline    time.Time   // the client's deadline, or zero
 	realTime    bool        // see control.PendingCall.RealTime
+	charged     int64       // bytes of shares.watches, for a watch
 	gone        atomic.Bool // whether the caller has stopped waiting
 	op          api.OpID    // ID in the session, or 0 while queued; session goroutine only
 }
 
 // roundTrip sends a request to the simulated member and waits for the result.
 func (f *Server) roundTrip(ctx context.Context, m proto.Message) (*api.Op, error) {
+	if n := 2 * int64(proto.Size(m)); n > smallMessage { // the message, and the text of its command
+		if !f.shares.requests.charge(n) {
+			return nil, errOverloaded
+		}
+		defer f.shares.requests.release(n)
+	}
 	c, err := f.prepare(ctx, f.nextRPC(), m)
 	if err != nil {
 		return nil, err
 	}
 	result := make(chan *api.Op, 1)
-	c.onResponse = func(o *api.Op) { result <- o }
+	c.onResponse = func(o *api.Op) { result <- f.holdResult(ctx, o) }
 	f.queue.put(c)
 	select {
 	case o := <-result:
@@ -221,4 +228,13 @@ func (q *queue) remove(c *call) bool {
 	q.mu.Unlock()
 	q.signal() // the list of waiting calls has changed
 	return i >= 0
+}
+
+// removeAll removes the given calls and returns how many of them were still queued.
+func (q *queue) removeAll(among map[*call]bool) int {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	before := len(q.calls)
+	q.calls = slices.DeleteFunc(q.calls, func(c *call) bool { return among[c] })
+	return before - len(q.calls)
 }

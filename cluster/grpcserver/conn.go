@@ -110,8 +110,10 @@ type conn struct {
 	rpc      api.RPC
 	accepted time.Time
 
-	held   atomic.Bool // whether the connection is waiting in hold; rpc is set first
-	isHTTP bool        // set before the connection is passed to a server
+	held      atomic.Bool  // whether the connection is waiting in hold; rpc is set first
+	charged   atomic.Bool  // whether it counts in shares.conns
+	undecoded atomic.Int64 // bytes received that no handler has decoded; see inbound.go
+	isHTTP    bool         // set before the connection is passed to a server
 }
 
 // Write blocks while the member is paused. Reads continue, so that requests wait visibly in the simulation.
@@ -156,6 +158,7 @@ func (c *conn) wait() {
 func (c *conn) Close() error {
 	c.once.Do(func() {
 		close(c.closed)
+		c.uncharge()
 		c.mu.Lock()
 		delete(c.conns, c)
 		c.mu.Unlock()
@@ -189,8 +192,8 @@ func connOf(ctx context.Context) *conn {
 }
 
 const (
-	// maxConnections leaves file descriptors for the members.
-	maxConnections = 16_384
+	// maxConnections leaves memory and file descriptors for the members.
+	maxConnections = 12_000
 
 	// reconnectWindow is how long a disconnected client may take to reconnect. It is gRPC's maximum backoff.
 	reconnectWindow = 2 * time.Minute

@@ -55,3 +55,11 @@ func recoverHandler(err *error) {
 		*err = status.Errorf(codes.Internal, "etcdscope: %v", cause)
 	}
 }
+
+// decodingError restores etcd's error for a transaction that the codec has refused. gRPC reports it as Internal.
+func decodingError(err error) error {
+	if strings.HasSuffix(err.Error(), rpctypes.ErrTooManyOps.Error()) {
+		return rpctypes.ErrGRPCTooManyOps
+	}
+	return err
+}

@@ -75,8 +75,11 @@ func TestGiantRequests(t *testing.T) {
 			_, err = kv.Txn(t.Context(), txn)
 			fails(t, err, "code = InvalidArgument desc = etcdserver: too many operations in txn request")
 		}
-		token := metadata.AppendToOutgoingContext(t.Context(), "token", strings.Repeat("t", 8<<20))
+		token := metadata.AppendToOutgoingContext(t.Context(), "token", strings.Repeat("t", maxHeaders/2))
 		must(kv.Range(token, &pb.RangeRequest{Key: []byte("seat")}))(t) // etcd also ignores the token while auth is disabled
+		token = metadata.AppendToOutgoingContext(t.Context(), "token", strings.Repeat("t", 8<<20))
+		_, err = kv.Range(token, &pb.RangeRequest{Key: []byte("seat")})
+		fails(t, err, "header list size")
 	})
 }
 

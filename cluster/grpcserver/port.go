@@ -3,7 +3,6 @@ package grpcserver
 import (
 	"errors"
 	"fmt"
-	"math"
 	"net"
 	"strconv"
 	"sync/atomic"
@@ -52,9 +51,10 @@ func portNumber(first, member int) int {
 // port is a member's client port. It is closed while the member is down, and unresponsive while the member is paused or
 // has not joined the cluster yet.
 type port struct {
-	owner *Server
-	id    raft.ID
-	addr  atomic.Pointer[net.Addr] // nil until first opened
+	owner   *Server
+	id      raft.ID
+	addr    atomic.Pointer[net.Addr] // nil until first opened
+	current atomic.Pointer[listener] // the latest listener, for other goroutines
 
 	// The remaining fields belong to the session's goroutine.
 	listener    *listener // nil while closed
@@ -109,6 +109,7 @@ func (p *port) open(now state.Process) error {
 	}
 	l.freeze(isSilent(now))
 	p.listener, p.server = l, server
+	p.current.Store(l)
 	// All three return when the port is closed.
 	f.busy.Go(l.serve)
 	f.busy.Go(func() { _ = server.Serve(l.grpc) })
@@ -116,10 +117,10 @@ func (p *port) open(now state.Process) error {
 	return nil
 }
 
-// serverOptions returns etcd's default gRPC options, plus a shorter handshake timeout.
+// serverOptions returns etcd's default gRPC options, plus a shorter handshake timeout and limits on memory.
 func (f *Server) serverOptions(maxMessage int) []grpc.ServerOption {
 	options := []grpc.ServerOption{
-		grpc.MaxRecvMsgSize(maxMessage), grpc.MaxSendMsgSize(math.MaxInt32), grpc.WaitForHandlers(true),
+		grpc.WaitForHandlers(true),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}),
 		grpc.KeepaliveParams(keepalive.ServerParameters{Time: 2 * time.Hour, Timeout: 20 * time.Second}),
 		grpc.ConnectionTimeout(handshakeTimeout),
@@ -127,7 +128,7 @@ func (f *Server) serverOptions(maxMessage int) []grpc.ServerOption {
 	if f.options.TLS != nil {
 		options = append(options, grpc.Creds(afterHandshake()))
 	}
-	return options
+	return append(options, f.limitOptions(maxMessage)...)
 }
 
 // close closes all connections immediately, as a process crash does. Their handlers return soon after.

@@ -34,19 +34,23 @@ type Server struct {
 	callers  callers
 	programs programs
 	tokens   tokenCipher
+	shares   shares
 	lastRPC  atomic.Int64 // ID of the latest call
 	busy     sync.WaitGroup
 	tasks    chan func()     // functions passed to Do
 	ended    <-chan struct{} // closed once Run has stopped executing tasks
 	end      func()
 
-	httpBudget *httpserver.Budget
+	httpBudget  *httpserver.Budget
+	connClosed  atomic.Bool  // see collectAbandoned
+	collectedAt atomic.Int64 // in Unix seconds
 
 	ports   atomic.Pointer[[]*port] // indexed by member ID minus 1; handlers read the addresses
 	s       *session.Session
 	pending map[api.OpID]*call // calls that await a response from the session
 	rewrite rewriteState
 	pace    pace
+	stalls  stalls
 }
 
 // New returns a Server for s and opens the ports of all running members.
@@ -56,7 +60,7 @@ func New(s *session.Session, o Options) (*Server, error) {
 		return nil, err
 	}
 	f := &Server{options: o, tokens: tokens, pending: map[api.OpID]*call{}, tasks: make(chan func())}
-	f.httpBudget = httpserver.NewBudget()
+	f.httpBudget, f.stalls.behind = httpserver.NewBudget(), map[*watchStream]bool{}
 	life, end := context.WithCancel(context.Background())
 	f.ended, f.end = life.Done(), end
 	f.queue.ready, f.queue.wake = make(chan struct{}, 1), o.Wake
@@ -124,6 +128,7 @@ func (f *Server) admit(c *call) {
 	default:
 		c.op = f.s.Event(f.s.Pos()).Op
 		f.pending[c.op] = c
+		f.stalls.noteTraffic(int64(len(c.command.Text)))
 	}
 }
 

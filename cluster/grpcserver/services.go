@@ -49,8 +49,9 @@ func unary(name string, request protoreflect.MessageType, handle handler) grpc.M
 			defer recoverHandler(&err)
 			m := request.New().Interface()
 			if err := read(m); err != nil {
-				return nil, err
+				return nil, decodingError(err)
 			}
+			connOf(ctx).decoded(m)
 			return handle(ctx, m)
 		},
 	}
@@ -61,7 +62,7 @@ func streaming(name string, bidi bool, handle func(grpc.ServerStream) error) grp
 		StreamName: name, ServerStreams: true, ClientStreams: bidi,
 		Handler: func(_ any, s grpc.ServerStream) (err error) {
 			defer recoverHandler(&err)
-			return handle(s)
+			return handle(meteredStream{s})
 		},
 	}
 }

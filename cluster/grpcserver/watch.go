@@ -17,6 +17,7 @@ import (
 type watchStream struct {
 	owner *Server
 	ctx   context.Context
+	end   context.CancelCauseFunc
 	rpc   api.RPC
 	made  int // number of watches requested
 
@@ -38,24 +39,23 @@ type watcher struct {
 }
 
 func (f *Server) newWatchStream(ctx context.Context) *watchStream {
+	ctx, end := context.WithCancelCause(ctx)
 	return &watchStream{
-		owner: f, ctx: ctx, rpc: f.nextRPC(), ids: map[int64]*watcher{}, calls: map[*call]bool{},
+		owner: f, ctx: ctx, end: end, rpc: f.nextRPC(), ids: map[int64]*watcher{}, calls: map[*call]bool{},
 		ready: make(chan struct{}, 1),
 	}
 }
 
 // watch implements Watch.Watch. A new goroutine receives requests while this one sends responses.
 func (f *Server) watch(s grpc.ServerStream) error {
-	ctx, end := context.WithCancelCause(s.Context())
-	defer end(nil)
-	w := f.newWatchStream(ctx)
+	w := f.newWatchStream(s.Context())
 	defer w.close()
 	f.busy.Go(func() {
 		if err := w.receive(s); !errors.Is(err, io.EOF) { // a half-closed stream still gets events
-			end(err)
+			w.end(err)
 		}
 	})
-	maxMessage := connOf(ctx).maxMessage
+	maxMessage := connOf(w.ctx).maxMessage
 	err := w.send(func(r *pb.WatchResponse, to *watcher) (err error) {
 		if to == nil || !to.fragment {
 			return s.SendMsg(r)
@@ -141,6 +141,10 @@ func (w *watchStream) begin(one *watcher, r *pb.WatchCreateRequest, first func(*
 	if w.calls == nil {
 		return context.Canceled
 	}
+	one.call.charged = watchBytes + 3*int64(len(r.Key)+len(r.RangeEnd))
+	if !w.owner.shares.watches.charge(one.call.charged) {
+		return errOverloaded
+	}
 	w.calls[one.call] = true
 	w.owner.queue.put(one.call)
 	return nil
@@ -181,14 +185,19 @@ func (w *watchStream) await(done <-chan struct{}) error {
 	}
 }
 
-// close cancels all watches of the stream.
+// close cancels all watches of the stream. It can be called more than once.
 func (w *watchStream) close() {
+	w.end(nil)
 	w.mu.Lock()
 	calls := w.calls
 	w.calls, w.outbox = nil, nil
 	w.mu.Unlock()
 	for c := range calls {
 		c.gone.Store(true)
+		w.owner.shares.watches.release(c.charged)
+	}
+	if w.owner.queue.removeAll(calls) == len(calls) { // the session knows none of them
+		return
 	}
 	w.owner.queue.put(&call{command: externalAction(actionCancel, w.rpc), before: func() (some bool) {
 		for c := range calls {

@@ -16,29 +16,36 @@ import (
 const (
 	lagging  = 128
 	caughtUp = 8
+	// perWatch raises lagging for each further watch of the stream. One write can queue a response for all of them at
+	// once, which says nothing about the client, and telling the member costs as much as the write.
+	perWatch = 4
 )
 
 // notification is an item in a stream's outbox: a member's response to a watcher, or one produced by this package.
 type notification struct {
 	to    *watcher
 	op    *api.Op
+	check int               // see stalls
 	first bool              // whether it responds to the create request
 	own   *pb.WatchResponse // if not nil, sent instead of op
 	sent  chan struct{}     // if not nil, closed after sending
 }
 
-// push adds n to the outbox.
+// push adds n to the outbox. It must be called on the session's goroutine.
 func (w *watchStream) push(n notification) {
+	n.check = w.owner.stalls.checks
+	defer w.owner.stalls.noteQueued(w, &n)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.calls == nil {
 		return
 	}
-	if n.to != nil && (n.op == nil || n.op.State != api.OpPending) {
+	if n.to != nil && (n.op == nil || n.op.State != api.OpPending) && w.calls[n.to.call] {
+		w.owner.shares.watches.release(n.to.call.charged)
 		delete(w.calls, n.to.call)
 	}
 	w.outbox = append(w.outbox, n)
-	if len(w.outbox) >= lagging && (!w.slow || n.first) {
+	if len(w.outbox) >= lagging+perWatch*max(0, len(w.calls)-1) && (!w.slow || n.first) {
 		w.slow = true
 		w.owner.queue.put(&call{command: externalAction(actionSlow, w.rpc)})
 	}

@@ -171,7 +171,7 @@ func (s *Server) Wiped() bool { return s.dir.used && !s.dir.hasWAL() }
 func (s *Server) MemoryBytes() int64 {
 	total := s.dir.disk.Bytes()
 	if s.Initialized() {
-		total += s.dir.backend.ImageBytes()
+		total += s.dir.backend.ImageBytes() + s.dir.backend.FileBytes()
 	}
 	return total
 }

@@ -46,6 +46,13 @@ func (s *Session) measure() {
 	m.footprint, m.measured, m.since = s.live.Footprint(), s.pos, 0
 }
 
+// largeCluster is the footprint in bytes from which a cluster is too expensive to copy routinely.
+const largeCluster = 96 << 20
+
+// Large reports whether the cluster holds so much data that running a copy of it, as Clone and WithReplay do, takes
+// noticeable time and memory. Callers that make such copies unasked should then do without.
+func (s *Session) Large() bool { return s.footprint() > largeCluster }
+
 // fits reports whether the cluster stays within limit if it grows by cost bytes.
 func (s *Session) fits(cost, limit int64) bool {
 	if s.footprint()+cost <= limit {

@@ -102,13 +102,20 @@ func (s *Session) commitEvent(e *event.Event) error {
 	return err
 }
 
-// bytesPerEvent is the part of the cluster's footprint that a checkpoint can compare in the time of one event.
-const bytesPerEvent = 16 << 10
+// Each of these amounts makes a checkpoint take about as long as checkpointEvery events.
+const (
+	bytesPerInterval = 16 << 20 // of the cluster's footprint
+	opsPerInterval   = 200
+)
 
-// checkpointDue reports whether to take a checkpoint of the new position. A checkpoint reads all bbolt files, so a
-// large cluster takes fewer.
+// checkpointDue reports whether to take a checkpoint of the new position. A checkpoint reads all bbolt files and copies
+// all operations, so a large or busy cluster takes fewer.
 func (s *Session) checkpointDue() bool {
-	return s.pos%checkpointEvery == 0 && s.pos/checkpointEvery%uint64(1+s.footprint()/bytesPerEvent/checkpointEvery) == 0
+	if s.pos%checkpointEvery != 0 {
+		return false
+	}
+	intervals := 1 + s.footprint()/bytesPerInterval + int64(len(s.live.Clients().Ops))/opsPerInterval
+	return s.pos/checkpointEvery%uint64(intervals) == 0
 }
 
 // checkEvent checks the invariants after a new event.

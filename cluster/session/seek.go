@@ -104,13 +104,14 @@ func (s *Session) start() error {
 	return nil
 }
 
-// park turns the live cluster into a transient checkpoint, which speeds up stepping back and forth.
+// park turns the live cluster into a transient checkpoint, which speeds up stepping back and forth. A cluster
+// whose files are far beyond the budget for checkpoints is closed instead.
 func (s *Session) park() {
 	if s.live == nil {
 		return
 	}
 	c := &checkpoint{pos: s.pos, sim: s.live, transient: true}
-	if !s.cache.keep(s.branches, s.cur, c, s.pos) {
+	if s.live.Bytes() > s.cache.budget+largeCluster/4 || !s.cache.keep(s.branches, s.cur, c, s.pos) {
 		s.dropLive()
 	}
 	s.live = nil

@@ -17,6 +17,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
+
+	"etcdscope/scopetest/effort"
 )
 
 // server is an etcdscope serve process without a terminal.
@@ -29,7 +31,7 @@ type server struct {
 }
 
 func startServer(t *testing.T, flags ...string) *server {
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.Context()), effort.Pick[time.Duration](3, 3, 30)*time.Minute)
 	s := &server{t: t, cmd: exec.CommandContext(ctx, "etcdscope", append([]string{"serve", "--port", "0"}, flags...)...)}
 	s.cmd.Env = append(os.Environ(), "LC_ALL=C")
 	for name, value := range configEnv(t.TempDir()) {

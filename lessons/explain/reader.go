@@ -32,7 +32,8 @@ type Reader struct {
 	conn   Connectivity
 	blamed diagnosisCache
 
-	contents map[*byte]content // decoded entries, keyed by their immutable data
+	contents     map[*byte]content // decoded entries, keyed by their immutable data
+	contentBytes int               // total length of that data
 }
 
 // linger is how long a situation is reported after its event, in message latencies.

@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"fmt"
+	"hash/crc32"
 	"slices"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -31,7 +33,7 @@ func (v Value) IsZero() bool { return v == Value{} }
 
 // Matches reports whether x is the MVCC event that the write v produces.
 func (v Value) Matches(x *mvcc.Event) bool {
-	return string(x.KV.Key) == v.Key && x.Delete == v.Deleted && (v.IgnoreValue || string(x.KV.Value) == v.Value)
+	return abridge(x.KV.Key) == v.Key && x.Delete == v.Deleted && (v.IgnoreValue || abridge(x.KV.Value) == v.Value)
 }
 
 // WriteOf returns the client write in an entry. It returns the zero Value for the internal writes of locks and
@@ -79,16 +81,20 @@ func (r *Reader) carries(e *raft.Entry) content {
 	c, known := r.contents[&e.Data[0]]
 	if !known {
 		c = contentOf(e)
-		if r.contents == nil || len(r.contents) >= contentsKept {
-			r.contents = make(map[*byte]content)
+		if r.contents == nil || len(r.contents) >= contentsKept || r.contentBytes > contentBytesKept {
+			r.contents, r.contentBytes = make(map[*byte]content), 0
 		}
+		r.contentBytes += len(e.Data)
 		r.contents[&e.Data[0]] = c
 	}
 	return c
 }
 
-// contentsKept is the capacity of the cache of decoded entries.
-const contentsKept = 512
+// The capacity of the cache of decoded entries, in entries and in bytes. Its keys keep the data of the entries alive.
+const (
+	contentsKept     = 512
+	contentBytesKept = 16 << 20
+)
 
 // opOf returns the operation proposed in the given entry, or nil.
 func opOf(v *state.View, term raft.Term, index raft.Index) *api.Op {
@@ -100,14 +106,26 @@ func opOf(v *state.View, term raft.Term, index raft.Index) *api.Op {
 	return nil
 }
 
+// maxText is the length in bytes of the longest key or value that a Value holds in full.
+const maxText = 4096
+
+// abridge returns a key or value as a string. Of a long one it keeps the start and a checksum, which is enough to show
+// it and to tell it from others. Situations are remembered, and must not keep megabytes alive.
+func abridge(text []byte) string {
+	if len(text) <= maxText {
+		return string(text)
+	}
+	return fmt.Sprintf("%s…%08x", text[:maxText/4], crc32.ChecksumIEEE(text))
+}
+
 // contentOf decodes an entry. Entries internal to the cluster have a zero Value.
 func contentOf(e *raft.Entry) content {
 	switch info := logentry.Decode(e); info.Kind {
 	case logentry.Put:
-		v := Value{Key: string(info.Key), Value: string(info.Value), IgnoreValue: info.IgnoreValue}
+		v := Value{Key: abridge(info.Key), Value: abridge(info.Value), IgnoreValue: info.IgnoreValue}
 		return content{Value: v, lease: info.Number}
 	case logentry.Delete:
-		return content{Value: Value{Key: string(info.Key), Deleted: true, Range: len(info.End) > 0}}
+		return content{Value: Value{Key: abridge(info.Key), Deleted: true, Range: len(info.End) > 0}}
 	case logentry.LeaseRevoke:
 		return content{lease: info.Number, ends: true}
 	case logentry.Txn:
@@ -145,10 +163,11 @@ func firstWrite[O any](depends bool, success, failure []O, read func(O) content)
 // contentOfProto returns the write of a transaction operation decoded from the log.
 func contentOfProto(op *etcdserverpb.RequestOp) content {
 	if p := op.GetRequestPut(); p != nil {
-		return content{Value: Value{Key: string(p.Key), Value: string(p.Value), IgnoreValue: p.IgnoreValue}, lease: p.Lease}
+		v := Value{Key: abridge(p.Key), Value: abridge(p.Value), IgnoreValue: p.IgnoreValue}
+		return content{Value: v, lease: p.Lease}
 	}
 	if d := op.GetRequestDeleteRange(); d != nil {
-		return content{Value: Value{Key: string(d.Key), Deleted: true, Range: len(d.RangeEnd) > 0}}
+		return content{Value: Value{Key: abridge(d.Key), Deleted: true, Range: len(d.RangeEnd) > 0}}
 	}
 	return content{}
 }
@@ -157,9 +176,10 @@ func contentOfProto(op *etcdserverpb.RequestOp) content {
 func contentOfOp(op mvcc.Op) content {
 	switch {
 	case op.Put != nil:
-		return content{Value: Value{Key: string(op.Put.Key), Value: string(op.Put.Value), IgnoreValue: op.Put.IgnoreValue}}
+		p := op.Put
+		return content{Value: Value{Key: abridge(p.Key), Value: abridge(p.Value), IgnoreValue: p.IgnoreValue}}
 	case op.Delete != nil:
-		return content{Value: Value{Key: string(op.Delete.Key), Deleted: true, Range: op.Delete.End != nil}}
+		return content{Value: Value{Key: abridge(op.Delete.Key), Deleted: true, Range: op.Delete.End != nil}}
 	}
 	return content{}
 }

@@ -62,9 +62,16 @@ func (t *repl) narrate(before uint64) {
 	t.last = t.s.Event(t.s.Pos())
 }
 
-// replayEvents replays the events after the event before, and calls visit at each key event.
+// replayEvents replays the events after the event before, and calls visit at each key event. If the cluster is too
+// large to be replayed on the side, it visits only the last event.
 func (t *repl) replayEvents(before uint64, visit func(*event.Event)) {
 	pos, before := t.s.Pos(), max(before, t.s.Oldest())
+	if t.s.Large() {
+		if e := t.s.Event(pos); e != nil && pos > before {
+			visit(e)
+		}
+		return
+	}
 	t.printError(t.s.WithReplay(before, func() error {
 		for id := before + 1; id <= pos; id++ {
 			if e := t.s.Event(id); e.Level >= event.LevelSummary || e.Milestone {
@@ -106,12 +113,18 @@ func (t *repl) narrateEvent(e *event.Event) {
 	}
 }
 
+// maxSaid is the number of narrated outcomes that are remembered.
+const maxSaid = 4096
+
 // once narrates m. Each outcome of a write is narrated only once.
 func (t *repl) once(m *explain.Situation) {
 	if m.Index > 0 {
 		e := writeOutcome{m.Kind, m.Value, m.Term, m.Index}
 		if t.said[e] {
 			return
+		}
+		if len(t.said) == maxSaid {
+			clear(t.said)
 		}
 		t.said[e] = true
 	}

@@ -17,8 +17,8 @@ const (
 	maxDepth  = 300
 )
 
-// ErrTooComplex is returned for a message that exceeds these limits. Only a transaction does so without malice.
-var ErrTooComplex = errors.New("etcdserver: too many operations in txn request")
+// errTooComplex is returned for a message that exceeds these limits. Only a transaction does so without malice.
+var errTooComplex = errors.New("etcdserver: too many operations in txn request")
 
 var errTooLarge = errors.New("etcdserver: request is too large")
 
@@ -36,7 +36,7 @@ func checkEncoded(data []byte, m proto.Message) error {
 	case len(data) > budget.Request:
 		return errTooLarge
 	case len(data) > 2*maxDepth && countFields(data, m.ProtoReflect().Descriptor(), maxDepth) > maxFields:
-		return ErrTooComplex
+		return errTooComplex
 	}
 	return nil
 }
