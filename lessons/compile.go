@@ -1,14 +1,17 @@
 package lessons
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/control"
+	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/predicate"
 	"etcdscope/lessons/i18n"
 )
@@ -32,11 +35,12 @@ type compiler struct {
 	joined   int    // highest member ID added by a command
 	work     int64  // estimated number of events caused by the commands so far
 	problems Problems
+	memory   *budget.Account // charged for the values that the commands expand to
 }
 
 // compile checks commands and compiles predicates. If it reports no problems, the lesson is safe to run.
 func compile(l *Lesson) (*program, Problems) {
-	c := &compiler{lesson: l, scene: &l.Scene}
+	c := &compiler{lesson: l, scene: &l.Scene, memory: budget.NewAccount(budget.Lesson)}
 	p := &program{steps: make([]stepProgram, len(l.Steps))}
 	c.lines(l.Scene.Commands)
 	for i := range l.Steps {
@@ -136,10 +140,13 @@ func (c *compiler) predicate(l Line) *predicate.Predicate {
 // lines parses commands for the current scene. The leader is not known yet, so n1 is assumed.
 func (c *compiler) lines(lines []Line) {
 	for _, l := range lines {
-		call, err := command.Parse(l.Text, max(c.scene.Nodes, c.joined), 1)
+		call, err := command.ParseWithin(c.memory, l.Text, max(c.scene.Nodes, c.joined), 1)
 		switch {
 		case err != nil:
 			c.problem(l.LineNumber, i18n.Text("fix.because"), "why", err)
+			if errors.Is(err, errdefs.OutOfMemory) {
+				return // the remaining lines would only repeat this
+			}
 		case call == nil:
 		case slices.Contains(forbiddenActions(), call.Action):
 			c.problem(l.LineNumber, i18n.Text("fix.not-for-lessons"), "command", call.Spec.Name)

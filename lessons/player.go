@@ -48,6 +48,7 @@ func New(l *Lesson, o session.Options) (*Player, error) {
 	if err := problems.Err(); err != nil {
 		return nil, err
 	}
+	o = o.Split(l.scenes()) // the player keeps the session of every scene
 	p := &Player{lesson: l, program: program, options: o, runs: make([]stepRun, len(l.Steps))}
 	if err := p.enter(0); err != nil {
 		return nil, errors.Join(err, p.Close())

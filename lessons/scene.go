@@ -101,3 +101,14 @@ func leads(v *state.View, id raft.ID) bool {
 }
 
 func isLeader(m *state.MemberView) bool { return m.Raft.Role == raft.Leader }
+
+// scenes returns the number of scenes in the lesson.
+func (l *Lesson) scenes() int {
+	n := 1
+	for i := range l.Steps {
+		if l.Steps[i].Scene != nil {
+			n++
+		}
+	}
+	return n
+}

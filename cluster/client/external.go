@@ -35,10 +35,15 @@ func (c *Clients) relay(op *api.Op, e *event.Event) {
 	c.env.After(c.Config.Timing.Client, it)
 }
 
+// tokensRetained is the number of recent tokens whose user is known to observers.
+const tokensRetained = 4096
+
 // recordExternalToken records the user of a token issued to an external client.
 func (c *Clients) recordExternalToken(o *api.Op, token string) {
 	if token != "" {
-		c.tokens = append(slices.Clip(c.tokens), login{user: o.Caller.User, token: token})
+		c.tokens = append(slices.Clip(c.tokens[max(0, len(c.tokens)+1-tokensRetained):]), login{
+			user: o.Caller.User, token: token,
+		})
 	}
 }
 

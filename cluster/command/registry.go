@@ -164,7 +164,7 @@ func Lookup(name string) (*Spec, bool) {
 
 // SpecOf returns the command named by the first one or two words of line, or an empty Spec if there is none.
 func SpecOf(line string) *Spec {
-	words := strings.FieldsFunc(line, shellwords.IsSpace)
+	words := strings.FieldsFunc(line[:min(len(line), shellwords.MaxLineLen)], shellwords.IsSpace)
 	for len(words) > 0 && slices.Contains(programs, words[0]) {
 		words = words[1:]
 	}

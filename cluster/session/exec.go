@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	"etcdscope/cluster/api"
-	"etcdscope/cluster/budget"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
@@ -19,7 +18,7 @@ import (
 // Do executes a cluster command at the current position. If events are already recorded after that position, Do forks a
 // new branch for the command, and those events remain on the old branch.
 func (s *Session) Do(c control.Command) error {
-	if err := s.admit(&c, budget.Admission); err != nil {
+	if err := s.admit(&c, false); err != nil {
 		return err
 	}
 	past := s.pos < s.End()

@@ -7,7 +7,6 @@ import (
 	"io"
 	"strings"
 
-	"etcdscope/cluster/budget"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/errdefs"
 )
@@ -181,7 +180,7 @@ func (s *Session) playCommand(g *journalEntry) error {
 		c = command.WithDataDir(c, &data)
 	}
 	if err == nil {
-		err = cmp.Or(s.admit(&c, budget.Cluster), s.prepare())
+		err = cmp.Or(s.admit(&c, true), s.prepare())
 	}
 	if err != nil {
 		return err

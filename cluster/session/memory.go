@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 
 	"etcdscope/cluster/api"
@@ -53,6 +54,16 @@ const largeCluster = 96 << 20
 // noticeable time and memory. Callers that make such copies unasked should then do without.
 func (s *Session) Large() bool { return s.footprint() > largeCluster }
 
+func (s *Session) clusterBytes() int64 { return cmp.Or(s.options.ClusterBytes, budget.Cluster) }
+
+// Split returns the options for each of n sessions that together must stay within the memory that o allows for one.
+func (o Options) Split(n int) Options {
+	o.ClusterBytes = cmp.Or(o.ClusterBytes, budget.Cluster) / int64(n)
+	o.HistoryBytes = cmp.Or(o.HistoryBytes, budget.History) / int64(n)
+	o.CheckpointBytes = cmp.Or(o.CheckpointBytes, budget.Checkpoints) / int64(n)
+	return o
+}
+
 // fits reports whether the cluster stays within limit if it grows by cost bytes.
 func (s *Session) fits(cost, limit int64) bool {
 	if s.footprint()+cost <= limit {
@@ -92,15 +103,16 @@ func (s *Session) commandCost(c *control.Command) int64 {
 // smallCommand is the cost in bytes up to which a request is still admitted while the process is short of memory.
 const smallCommand = 16 << 10
 
-// admit returns an error with the reason errdefs.OutOfMemory if executing c would take the cluster beyond limit bytes.
-// Faults and repairs are always admitted, and requests that help to free memory may use all of budget.Cluster.
-func (s *Session) admit(c *control.Command, limit int64) error {
+// admit returns an error with the reason errdefs.OutOfMemory if executing c would take the cluster beyond its budget.
+// Faults and repairs are always admitted. The last part of the budget is reserved for requests that help to free memory,
+// and for recorded commands, which were admitted once.
+func (s *Session) admit(c *control.Command, recorded bool) error {
 	if c.ClientAction == nil && attachedBytes(c) == 0 {
 		return nil
 	}
-	cost := s.commandCost(c)
-	if cost <= smallCommand && freesMemory(c.Kind) {
-		limit = budget.Cluster
+	cost, limit := s.commandCost(c), s.clusterBytes()
+	if !recorded && (cost > smallCommand || !freesMemory(c.Kind)) {
+		limit = limit * budget.Admission / budget.Cluster
 	}
 	if !s.fits(cost, limit) || cost > smallCommand && s.at < s.memory.shortUntil {
 		return budget.Exceeded(limit)
@@ -121,8 +133,8 @@ func freesMemory(kind opcode.Code) bool {
 // checkFootprint returns an error if the cluster is too large to go on. A cluster that serves external clients is never
 // stopped, because their data would be lost; admit keeps it from growing.
 func (s *Session) checkFootprint() error {
-	if s.external.notify == nil && !s.fits(0, budget.Cluster) {
-		return budget.Exceeded(budget.Cluster)
+	if s.external.notify == nil && !s.fits(0, s.clusterBytes()) {
+		return budget.Exceeded(s.clusterBytes())
 	}
 	return nil
 }

@@ -18,6 +18,7 @@ type Options struct {
 	Dir             string // parent of the temporary directory; defaults to the system's, in memory if possible
 	CheckpointBytes int64  // memory for checkpoints in bytes; 0 means budget.Checkpoints
 	HistoryBytes    int64  // memory for what the retained events keep alive; 0 means budget.History
+	ClusterBytes    int64  // memory for the live cluster; 0 means budget.Cluster
 	NoCheck         bool   // disables invariant checking, for speed
 	Window          int    // minimum number of events retained; 0 means 250,000; negative means all, up to 5 million
 

@@ -2,7 +2,6 @@
 package budgettest
 
 import (
-	"math/rand/v2"
 	"runtime/debug"
 	"runtime/metrics"
 	"slices"
@@ -10,6 +9,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/budget"
+	"etcdscope/cluster/clock"
 )
 
 // Within calls f and fails the test if the Go runtime had to grow beyond budget.Total for it. Garbage does not count,
@@ -36,9 +36,10 @@ func reserved() uint64 {
 func Scripts() []string {
 	const large, start = "put k v --val-size 10485760", "run 2s\n"
 	const value = "put k v --val-size 1500000\nrun 1s\n"
+	gets := "(then " + strings.Repeat("get k; ", 22) + "get k); "
 	return []string{
 		"txn then " + strings.Repeat(large+"; ", 100) + "get k\n",
-		start + value + "txn then " + strings.Repeat("(then "+strings.Repeat("get k; ", 22)+"get k); ", 22) + "get k\nrun 1s\n",
+		start + value + "txn then " + strings.Repeat(gets, 22) + "get k\nrun 1s\n",
 		strings.Repeat(large+"\n", 400),
 		start + strings.Repeat(large+" --tag t\nrun 1ms\n", 400),
 		start + strings.Repeat("put k v --val-size 1500000\n", 2000) + "run 10s\n",
@@ -51,13 +52,17 @@ func Scripts() []string {
 // Mutate returns a variant of script in which some lines are repeated, dropped or taken from other Scripts. It stands in
 // for the fuzzing engine, which does not run under js/wasm.
 func Mutate(script string, seed uint64) string {
-	r, all := rand.New(rand.NewPCG(seed, 0)), Scripts() //nolint:gosec // not a secret
+	all, drawn := Scripts(), uint64(0)
+	below := func(n int) int {
+		drawn++
+		return int(clock.InRange(clock.Rand(seed, clock.ForElection, 0, 0, drawn), 0, int64(n-1)))
+	}
 	lines := slices.Collect(strings.Lines(script))
-	for range 1 + r.IntN(4) {
-		other := slices.Collect(strings.Lines(all[r.IntN(len(all))]))
-		from, at := r.IntN(len(other)), r.IntN(len(lines))
-		piece := other[from:min(len(other), from+1+r.IntN(3))]
-		lines = slices.Replace(lines, at, at+r.IntN(len(lines)-at), slices.Repeat(piece, 1+r.IntN(200))...)
+	for range 1 + below(4) {
+		other := slices.Collect(strings.Lines(all[below(len(all))]))
+		from, at := below(len(other)), below(len(lines))
+		piece := other[from:min(len(other), from+1+below(3))]
+		lines = slices.Replace(lines, at, at+below(len(lines)-at), slices.Repeat(piece, 1+below(200))...)
 	}
 	return strings.Join(lines, "")
 }
