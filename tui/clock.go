@@ -2,10 +2,12 @@ package tui
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/playback"
@@ -26,8 +28,9 @@ type playClock struct {
 	pacer     playback.Pacer
 	twinPacer playback.Pacer
 
-	running bool
-	speed   playback.Speed
+	running     bool
+	speed       playback.Speed
+	playsScript bool // whether playScript started the playback
 
 	shown     clock.Time // displayed time, at or after that of the session's last event
 	fraction  float64    // fraction of a microsecond not yet added to shown
@@ -220,12 +223,22 @@ func (c *playClock) playFrom(id uint64) {
 	c.player.Play(clone, c.session.Now())
 }
 
-// scripted reports whether a playback started by a lesson or a driver is in progress.
-func (c *playClock) scripted() bool { return c.player.Playing() && !c.inFreePlay() }
+// playScript is like playFrom for a script that the user asked to see. It skips the wait for the first command.
+func (c *playClock) playScript(from uint64) {
+	commands := c.session.CommandEvents()
+	if i := slices.IndexFunc(commands, func(e *event.Event) bool { return e.ID > from }); i >= 0 {
+		from = max(from, commands[i].ID-1)
+	}
+	c.playFrom(from)
+	c.playsScript = c.player.Playing()
+}
+
+// scripted reports whether a playback started by a lesson, a driver or playScript is in progress. Keys skip it.
+func (c *playClock) scripted() bool { return c.player.Playing() && (c.playsScript || !c.inFreePlay()) }
 
 // endPlayback stops the playback, if any, so that the session's current position is displayed.
 func (c *playClock) endPlayback() {
-	if c.player.Playing() {
+	if c.playsScript = false; c.player.Playing() {
 		c.notices.report(c.player.Stop())
 		c.dirty = true
 	}

@@ -44,7 +44,7 @@ func (c *counterexamples) play(rule string) {
 	if p, free := c.mode.(*freePlay); free {
 		p.invariant = example.Invariant
 	}
-	c.clock.playFrom(c.session.Oldest())
+	c.clock.playScript(c.session.Oldest())
 	c.notices.info(searchtext.Conclusion(c.look.lang, example))
 }
 

@@ -165,7 +165,7 @@ func (f *finder) play(r *find.Result) {
 		f.display.show(cmp.Or(named.View, cue.Cluster))
 	}
 	if !f.hasTwin() {
-		f.clock.playFrom(from)
+		f.clock.playScript(from)
 	}
 	goal := searchtext.Goal(f.look.lang, r.Query)
 	f.notices.info(f.look.t("find.played", "goal", goal, "branch", f.session.BranchName(), "old", old))

@@ -10,8 +10,11 @@ import (
 	"etcdscope/raft"
 )
 
-// maxCells bounds the memory of an archive. A cell takes about 100 KiB.
-const maxCells = 600
+// The limits of an archive. A cell of a small cluster takes a few hundred KiB.
+const (
+	maxCells        = 600
+	maxArchiveBytes = 256 << 20
+)
 
 // archive keeps the shortest known run to each kind of state, so that later runs can continue from the rare ones. This
 // finds situations that take several elections to set up, such as Figure 8 of the Raft paper. The method is that of
@@ -19,6 +22,7 @@ const maxCells = 600
 type archive struct {
 	cells   []*cell
 	byShape map[string]*cell
+	bytes   int64 // estimated memory of the cells when they were created
 }
 
 type cell struct {
@@ -51,7 +55,8 @@ func (a *archive) add(t *trial) error {
 	shape, forks := shapeOf(t.sim.View())
 	shape += strconv.Itoa(t.tracker.Stage())
 	c := a.byShape[shape]
-	if c == nil && len(a.cells) == maxCells || c != nil && len(c.run.steps) <= len(t.steps) {
+	full := len(a.cells) == maxCells || a.bytes > maxArchiveBytes
+	if c == nil && full || c != nil && len(c.run.steps) <= len(t.steps) {
 		return nil
 	}
 	run, err := t.clone()
@@ -67,6 +72,7 @@ func (a *archive) add(t *trial) error {
 	}
 	c = &cell{run: run, depth: min(forks, 2) + t.tracker.Stage()}
 	a.cells, a.byShape[shape] = append(a.cells, c), c
+	a.bytes += run.sim.Bytes()
 	return nil
 }
 

@@ -76,6 +76,9 @@ func (p *Probe) Close() (err error) {
 // Now returns the current virtual time.
 func (p *Probe) Now() clock.Time { return p.at }
 
+// Bytes returns an estimate of the memory that p does not share with its clones.
+func (p *Probe) Bytes() int64 { return p.sim.Bytes() }
+
 // EventHash returns the hash of all events so far, like Session.EventHash.
 func (p *Probe) EventHash() uint64 { return p.sim.EventHash() }
 

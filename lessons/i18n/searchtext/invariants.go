@@ -64,8 +64,7 @@ func Announcement(l i18n.Lang, s *fuzz.RuleScenario) string {
 func Conclusion(l i18n.Lang, c *fuzz.Counterexample) string {
 	text := Announcement(l, c.RuleScenario)
 	if c.Violation != nil {
-		text = i18n.Text("counterexample.violated").In(l,
-			"rule", c.Rule, "invariant", InvariantTitle(l, c.Invariant), "how", i18n.Violation(l, c.Violation))
+		text = i18n.Text("counterexample.violated").In(l, "rule", c.Rule, "invariant", InvariantTitle(l, c.Invariant))
 	}
 	for _, other := range c.Config.Off {
 		text += i18n.Text("counterexample.also-off").In(l, "rule", other)
