@@ -56,6 +56,7 @@ func TestHTTPS(t *testing.T) {
 		}
 		return got
 	}
+	expect("200 OK", "lease/keepalive", "not JSON", "") // must not be logged; startServer checks that
 	for _, user := range []string{"root", own.Leaf.Subject.CommonName} {
 		expect("200 OK", "auth/user/add", `{"name":"`+user+`","password":"secret"}`, "")
 		expect("200 OK", "auth/user/grant", `{"user":"`+user+`","role":"root"}`, "")

@@ -6,10 +6,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/netip"
 
 	"github.com/spf13/cobra"
+	"google.golang.org/grpc/grpclog"
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
@@ -18,6 +20,10 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/tui/serving"
 )
+
+// The gateway logs every malformed request and broken connection to standard error, which would let any client write
+// over the screen. gRPC requires its logger to be set before any other use.
+func init() { grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard)) }
 
 // listenFlags holds the network flags of the serve command.
 type listenFlags struct {

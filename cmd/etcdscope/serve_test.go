@@ -39,6 +39,8 @@ func startServer(t *testing.T, flags ...string) *server {
 	}
 	s.stdin, _ = s.cmd.StdinPipe()
 	out, _ := s.cmd.StdoutPipe()
+	var stderr strings.Builder
+	s.cmd.Stderr = &stderr
 	if err := s.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +48,9 @@ func startServer(t *testing.T, flags ...string) *server {
 		if s.cmd.Process.Signal(os.Interrupt) != nil {
 			cancel() // The process has exited, or this is Windows, which cannot send the signal.
 		}
-		_ = s.cmd.Wait()
+		if _ = s.cmd.Wait(); stderr.Len() > 0 {
+			t.Errorf("standard error has %q", stderr.String())
+		}
 		cancel()
 	})
 	s.stdout = bufio.NewScanner(out)
