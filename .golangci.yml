@@ -201,7 +201,7 @@ linters:
       - {path: "^(cluster/grpcserver|cluster/httpserver|scopetest)/", linters: [forbidigo], text: "time is virtual"}
       - {path: "^cmd/", linters: [forbidigo], text: "time is virtual|the environment must not|only cmd prints"}
       - {path: "^tui/web/engine/", linters: [forbidigo], text: "the environment must not"} # runs the go command
-      - {path: "^(cmd/etcdscope/cert|cluster/grpcserver/call).go$", linters: [forbidigo], text: "randomness must derive"} # secrets
+      - {path: "^(cmd/etcdscope/cert|cluster/grpcserver/(call|secrets)).go$", linters: [forbidigo], text: "randomness must derive"} # secrets
       - {path: "(^|/)ratio/main.go$", linters: [forbidigo], text: "the environment must not|only cmd prints"} # a command in cluster/interop
       - {path: "(^|/)suites/(etcd|standin)/", linters: [forbidigo]} # stand-ins for the etcd binary
       - {path: "^(scopetest/effort|tui/view/viewtest)/", linters: [forbidigo], text: "the environment must not"} # test support

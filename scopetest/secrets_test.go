@@ -24,7 +24,8 @@ func TestFailureLogHasNoPasswords(t *testing.T) {
 	if err := s.Save(&saved); err != nil {
 		t.Fatal(err)
 	}
-	if all := said + saved.String(); strings.Contains(all, "Kanarie") || !strings.Contains(said, "values that the test wrote") {
+	all := said + saved.String()
+	if strings.Contains(all, "Kanarie") || !strings.Contains(said, "values that the test wrote") {
 		t.Errorf("got a password or no warning:\n%s", all)
 	}
 }

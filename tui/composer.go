@@ -29,6 +29,7 @@ func (c *composer) fill(p *panel, s *session.Session, now clock.Time) *screen.In
 			End: s.End(), Oldest: s.Oldest(), Causes: c.display.causes, Selection: c.display.selection,
 			Theme: &c.look.theme, Lang: c.look.lang, Names: c.mode.clientNames().With(v),
 			ReducedMotion: c.opt.ReducedMotion, Projector: c.display.projector, LargeLogs: c.display.largeLogs,
+			Auth:    c.display.auth,
 			Targets: p.in.Targets,
 		},
 		Status: screen.Status{

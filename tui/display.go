@@ -33,6 +33,7 @@ type display struct {
 	causes    []uint64 // highlighted causal chain, in ascending order
 	projector bool
 	largeLogs bool
+	auth      bool   // whether the member view shows users, roles and permissions
 	dragging  bool   // whether the mouse was pressed on the timeline
 	returnTo  string // view that esc returns to after a jump to another view, or ""
 
@@ -42,7 +43,7 @@ type display struct {
 // reset resets the display for a new session, except for projector mode.
 func (d *display) reset() {
 	d.main = newPanel()
-	d.largeLogs, d.returnTo = false, ""
+	d.largeLogs, d.auth, d.returnTo = false, false, ""
 	d.deselect()
 }
 
@@ -50,7 +51,7 @@ func (d *display) deselect() { d.selection, d.causes = view.Selection{}, nil }
 
 // show switches to the view with the given name, which may be an alias from cue.Screens.
 func (d *display) show(name string) {
-	d.largeLogs, d.returnTo = name == cue.Logs, ""
+	d.largeLogs, d.auth, d.returnTo = name == cue.Logs, name == cue.Auth, ""
 	if name = cue.ViewOf(name); d.mode.hidesView(name) {
 		d.notices.warn(d.mode.locked())
 		return

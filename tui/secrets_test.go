@@ -105,7 +105,8 @@ func assertSessionSecret(t *testing.T, s *session.Session, secrets ...string) {
 func assertFilesSecret(t *testing.T, s *session.Session, secrets []string) {
 	t.Helper()
 	dir := t.TempDir()
-	for _, line := range []string{"save '" + filepath.Join(dir, "run") + "'", "export n1 '" + filepath.Join(dir, "n1") + "'"} {
+	path := func(name string) string { return "'" + filepath.Join(dir, name) + "'" }
+	for _, line := range []string{"save " + path("run"), "export n1 " + path("n1")} {
 		if _, err := s.Exec(line); err != nil {
 			t.Errorf("%s: %v", line, err)
 		}

@@ -55,7 +55,8 @@ type Claim struct {
 // key is the lease ID: in hexadecimal for etcdctl and clientv3, and in decimal for the npm package etcd3.
 func (c *Claim) Queue() (name string, ok bool) {
 	i := strings.LastIndexByte(c.Key, '/')
-	if id := c.Key[i+1:]; i < 0 || id != strconv.FormatInt(int64(c.Lease), 16) && id != strconv.FormatInt(int64(c.Lease), 10) {
+	id := c.Key[i+1:]
+	if i < 0 || id != strconv.FormatInt(int64(c.Lease), 16) && id != strconv.FormatInt(int64(c.Lease), 10) {
 		return c.Key, false
 	}
 	return c.Key[:i], true

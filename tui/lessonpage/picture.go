@@ -35,7 +35,7 @@ func Input(p *lessons.Player, t *theme.Theme, lang i18n.Lang) *view.Input {
 	in := &view.Input{
 		Instant: explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true},
 		End:     s.End(), Oldest: s.Oldest(), Theme: t, Lang: lang, Names: p.Lesson().Clients,
-		LargeLogs: v.Screen() == cue.Logs,
+		LargeLogs: v.Screen() == cue.Logs, Auth: v.Screen() == cue.Auth,
 	}
 	Direct(in, &v)
 	in.UpdateSituation(new(explain.Reader))

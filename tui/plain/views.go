@@ -41,6 +41,7 @@ func (t *repl) describe(name, member string) {
 	in := &view.Input{
 		Instant: explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true},
 		End:     s.End(), Oldest: s.Oldest(), Theme: &describeTheme, Lang: t.opt.Lang, LargeLogs: name == cue.Logs,
+		Auth: name == cue.Auth,
 	}
 	if in.Selection.Member = t.selected; member != "" {
 		m := t.findMember(member)

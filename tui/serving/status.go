@@ -120,7 +120,8 @@ func describeCall(key string, w control.PendingCall, l i18n.Lang) string {
 		name := frame.Truncate(frame.Safe(string(api.TraitsOf(w.Body).Key)), keyCells, "...")
 		what = strings.TrimSpace(api.RequestName(w.Body) + " " + name)
 	}
-	return i18n.Text(key).With(l, "who", cmp.Or(frame.Safe(w.Name), capital(i18n.Client(l, w.Client))), "member", i18n.Member(w.Via), "what", what,
+	who := cmp.Or(frame.Safe(w.Name), capital(i18n.Client(l, w.Client)))
+	return i18n.Text(key).With(l, "who", who, "member", i18n.Member(w.Via), "what", what,
 		"seconds", fmt.Sprintf("%.1f", float64(w.Waited)/float64(clock.Second)))
 }
 

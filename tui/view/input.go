@@ -49,6 +49,7 @@ type Input struct {
 	PickMember bool    // whether the learner is asked to pick a member by its digit
 	Prediction raft.ID // the member that the learner picked, or raft.None
 	LargeLogs  bool    // whether a lesson asks for the enlarged Raft logs
+	Auth       bool    // whether the member view shows users, roles and permissions
 
 	Targets []Target // selectable areas drawn in this frame; the caller truncates the slice before Draw
 

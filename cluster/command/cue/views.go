@@ -17,12 +17,14 @@ const (
 
 	// Logs is the cluster view with enlarged Raft logs.
 	Logs = "logs"
+	// Auth is the member view with the member's users, roles and permissions.
+	Auth = "auth"
 )
 
 // aliases maps the other accepted names to the view that shows the same information.
 var aliases = map[string]string{
 	Logs: Cluster, "stage": Cluster, "lanes": Cluster, "timeline": Cluster,
-	"inspect": Member, "disk": Member,
+	Auth: Member, "inspect": Member, "disk": Member,
 	"events": Sequence,
 	"keys":   Revisions,
 	"leases": Clients, "locks": Clients, "follow": Clients, "requests": Clients,
@@ -31,8 +33,8 @@ var aliases = map[string]string{
 // Views returns the names of the views in the order of their tabs.
 func Views() []string { return []string{Cluster, Member, Sequence, Revisions, Clients} }
 
-// Screens returns the names that are offered for the show command: the views and Logs.
-func Screens() []string { return append(Views(), Logs) }
+// Screens returns the names that are offered for the show command: the views, Logs and Auth.
+func Screens() []string { return append(Views(), Logs, Auth) }
 
 // AllScreens returns every name that the show command accepts, including aliases.
 func AllScreens() []string { return append(Views(), slices.Sorted(maps.Keys(aliases))...) }

@@ -22,6 +22,9 @@ func (v *View) Describe(in *view.Input) []string {
 	if m == nil {
 		return nil
 	}
+	if in.Auth {
+		return describeAuth(in, m)
+	}
 	r := v.follow(in, m)
 	role, _ := in.RoleLabel(m)
 	lines := []string{api.MemberName(m.ID) + " " + role + ": " + view.ShortenValue(r.title, 200)}

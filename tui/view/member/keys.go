@@ -61,6 +61,9 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 	if m == nil {
 		return view.Action{}
 	}
+	if in.Auth {
+		return v.authKey(key)
+	}
 	route := v.follow(in, m)
 	if line := command(key, in, m, route); line != "" {
 		return view.Action{Handled: true, Command: line}
@@ -108,6 +111,8 @@ func command(key string, in *view.Input, m *state.MemberView, r *route) string {
 		return "get --via " + name + " --consistency s -- " + shellwords.Quote(target)
 	case key == "K" && m.Store.Revision > max(m.Store.CompactRevision, 1):
 		return "compact " + i18n.Number(m.Store.Revision) + " --via " + name
+	case key == "e" && hasAuth(m):
+		return "show auth"
 	case key == "Z":
 		return "defrag " + name
 	}
@@ -235,11 +240,15 @@ func (v *View) Hints(in *view.Input) []view.Hint {
 	if m == nil {
 		return nil
 	}
+	if in.Auth {
+		return []view.Hint{{Key: "e", Text: in.T("view.auth.hint-back")}}
+	}
 	hints := []view.Hint{{Key: "down", Label: "←↑↓→", Text: in.T("view.member.hint.select")}}
 	if in.Paused && m.Up {
 		hints = append(hints, view.Hint{Key: "a", Text: in.T("view.member.hint.tour")})
 	}
 	for _, h := range []view.Hint{
+		{Key: "e", Text: in.T("view.auth.hint")},
 		{Key: "G", Text: in.T("view.member.hint.get")},
 		{Key: "s", Text: in.T("view.member.hint.serializable")},
 		{Key: "K", Text: in.T("view.member.hint.compact")},

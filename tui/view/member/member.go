@@ -5,7 +5,8 @@
 // between them are called pipes. One route is highlighted: the path of the selected or latest request, entry or
 // maintenance task, drawn as lettered steps that are pending, active or done.
 //
-// route.go and subject.go determine the content, and layout.go determines the positions.
+// route.go and subject.go determine the content, and layout.go determines the positions. With
+// view.Input.Auth, the view draws the member's users, roles and permissions instead (auth.go).
 package member
 
 import (
@@ -23,6 +24,8 @@ type View struct {
 	wal     walState
 	leases  leaseList
 	tour    tour
+
+	authScroll int // rows by which the user has scrolled the auth picture
 }
 
 // tour records which step of the highlighted route the user chose to have explained. The choice expires when the time
@@ -59,6 +62,12 @@ func (v *View) follow(in *view.Input, m *state.MemberView) *route {
 func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	m := in.Member()
 	if m == nil || r.Empty() {
+		return
+	}
+	if in.Auth {
+		f.PushClip(r)
+		defer f.PopClip()
+		v.drawAuth(f, r, in, m)
 		return
 	}
 	if v.layout.bounds != r {

@@ -2,7 +2,6 @@ package viewtest
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strconv"
@@ -13,6 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
 	"etcdscope/lessons/i18n"
@@ -21,6 +21,18 @@ import (
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
 )
+
+// Random is a reproducible source of random numbers.
+type Random struct {
+	Seed  uint64
+	drawn uint64
+}
+
+// IntN returns a number in [0, n).
+func (r *Random) IntN(n int) int {
+	r.drawn++
+	return int(clock.Rand(r.Seed, clock.ForFuzz, 0, 0, r.drawn) % uint64(n))
+}
 
 // Program is an external client that follows a standard recipe for a lock or an election.
 type Program struct {
@@ -80,7 +92,7 @@ func RunPrograms(t *testing.T, runs int, check func(t *testing.T, in *view.Input
 	}
 	for seed := range uint64(runs) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
-			random, programs := rand.New(rand.NewPCG(seed, 1)), []*Program(nil)
+			random, programs := &Random{Seed: seed}, []*Program(nil)
 			for i := range 9 - int(seed%3)*3 {
 				p := recipes[random.IntN(len(recipes))]
 				p.Client, p.Name = i+2, fmt.Sprintf("app%c", 'A'+i)
@@ -100,11 +112,11 @@ func RunPrograms(t *testing.T, runs int, check func(t *testing.T, in *view.Input
 }
 
 // act takes one random step of a program, or briefly takes the quorum away.
-func (r *Run) act(p *Program, random *rand.Rand) {
+func (r *Run) act(p *Program, random *Random) {
 	via := raft.ID(1 + random.IntN(3))
 	switch n := random.IntN(12); {
 	case p.Lease == 0 || p.Lost && n < 3:
-		r.Campaign(p, via, 2+random.Int64N(4))
+		r.Campaign(p, via, 2+int64(random.IntN(4)))
 	case n == 3 && !p.Lost:
 		r.Send(p, via, &pb.LeaseRevokeRequest{ID: p.Lease})
 		p.Lease = 0
@@ -121,7 +133,8 @@ func (r *Run) act(p *Program, random *rand.Rand) {
 }
 
 // Standing returns what the leader's state says about a program, without using its record in the client's view: the
-// create revision of its key, which is 0 if it has none, and whether that key is the oldest of its lock. It updates Lost.
+// create revision of its key, which is 0 if it has none, and whether that key is the oldest of its lock. It updates
+// Lost.
 func (p *Program) Standing(in *view.Input) (created int64, first bool) {
 	m := in.View.Leader()
 	if _, alive := m.Leases.TimeToLive(lease.ID(p.Lease), 0); p.Lease != 0 && !alive {
@@ -174,7 +187,8 @@ func CheckPrograms(t *testing.T, f *frame.Frame, in *view.Input, programs []*Pro
 	if lostShown < min(lost, (f.Bounds().H+2)/6) {
 		t.Errorf("%d programs have lost their leases:\n%s", lost, f.Trimmed())
 	}
-	if hidden := len(in.Programs()) - shown; shown > 0 && hidden > 0 && !strings.Contains(rows[0], " +"+strconv.Itoa(hidden)+" ") {
+	hidden := len(in.Programs()) - shown
+	if shown > 0 && hidden > 0 && !strings.Contains(rows[0], " +"+strconv.Itoa(hidden)+" ") {
 		t.Errorf("%d programs are not counted:\n%s", hidden, f.Trimmed())
 	}
 }
