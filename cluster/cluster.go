@@ -128,7 +128,7 @@ func (c *Cluster) finish(e *event.Event) {
 		e.Roles = e.Roles.With(m.ID(), m.Role())
 	}
 	if len(e.Leases) > 0 && e.Applied().LeasesExpired {
-		c.clients.NoteLostLeases(e.Leases...)
+		c.clients.NoteRevoked(e.Leases, e.Applied().N > 0)
 	}
 	c.events = e.ID
 	c.hash = e.ChainHash(c.hash)

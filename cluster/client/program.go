@@ -62,7 +62,7 @@ func (c *Clients) noteRequest(cl *client, o *api.Op) {
 			p.Claims[i].Releasing = true
 		}
 	}
-	if put := guardedPut(o); put != nil {
+	if put := claimingPut(o); put != nil {
 		claim := state.Claim{Key: string(put.Key), Lease: lease.ID(put.Lease), Election: len(put.Value) > 0}
 		if i := claimIndex(p, put); i >= 0 {
 			claim.Created = p.Claims[i].Created // a repeated attempt fails although the key is the program's
@@ -74,8 +74,13 @@ func (c *Clients) noteRequest(cl *client, o *api.Op) {
 	}
 }
 
-// guardedPut returns the put of a transaction that creates a key with a lease only if the key does not exist, or nil.
-func guardedPut(o *api.Op) *mvcc.PutOp {
+// claimingPut returns the put of a transaction that creates a key with a lease only if the key does not exist, or nil.
+// A plain put counts too if it attaches a key named "leader" to a lease, as the first node of a Patroni cluster does.
+func claimingPut(o *api.Op) *mvcc.PutOp {
+	if put := o.KVOp().Put; put != nil && put.Lease != 0 && len(put.Key) <= maxKeyLen &&
+		bytes.HasSuffix(put.Key, []byte("/leader")) {
+		return put
+	}
 	txn, ok := o.Body.(*api.Txn)
 	if !ok {
 		return nil
@@ -119,15 +124,12 @@ func without[T any](list []T, match func(T) bool) []T {
 
 // noteEnd records the outcome of an operation that has just ended.
 func (c *Clients) noteEnd(o *api.Op) {
-	if revoke, ok := o.Body.(*api.LeaseRevoke); ok && o.State == api.OpDone {
-		defer c.NoteLostLeases(revoke.ID) // unless the lease was the caller's own, which is forgotten below
-	}
 	if !o.Caller.External() {
 		return
 	}
 	p := c.Client(o.Client()).editProgram()
 	p.LastSeen = c.env.Now()
-	if put := guardedPut(o); put != nil {
+	if put := claimingPut(o); put != nil {
 		noteClaimResult(p, claimIndex(p, put), o)
 	}
 	if o.Err != "" {
@@ -148,13 +150,13 @@ func (c *Clients) noteEnd(o *api.Op) {
 	}
 }
 
-// noteClaimResult records the outcome of the transaction o for claim i, which may be -1.
+// noteClaimResult records the outcome of the request o for claim i, which may be -1.
 func noteClaimResult(p *state.Program, i int, o *api.Op) {
-	switch {
-	case i < 0 || p.Claims[i].Created != 0 && (o.Txn == nil || !o.Txn.Succeeded):
+	switch created := o.State == api.OpDone && (o.Txn == nil || o.Txn.Succeeded); {
+	case i < 0 || p.Claims[i].Created != 0 && !created:
 	case o.State == api.OpFailed:
 		p.Claims = slices.Delete(slices.Clone(p.Claims), i, i+1)
-	case o.Txn != nil && o.Txn.Succeeded:
+	case created:
 		p.Claims = slices.Clone(p.Claims)
 		p.Claims[i].Created = o.Rev
 	}
@@ -195,15 +197,32 @@ func noteRejection(p *state.Program, o *api.Op) {
 	p.Rejection = r
 }
 
-// NoteLostLeases records that leases have expired or were revoked, for the programs that still count on them.
-func (c *Clients) NoteLostLeases(ids ...lease.ID) {
+// NoteRevoked records that a member has revoked leases, for the programs that still count on them. hadKeys reports
+// whether any keys were deleted.
+func (c *Clients) NoteRevoked(ids []lease.ID, hadKeys bool) {
+	revoked := func(l state.ProgramLease) bool { return l.LostAt == 0 && slices.Contains(ids, l.ID) }
+	live := func(l state.ProgramLease) bool { return l.LostAt == 0 && !revoked(l) }
 	for _, cl := range c.list {
-		for i := 0; cl.program != nil && i < len(cl.program.Leases); i++ {
-			if l := cl.program.Leases[i]; l.LostAt == 0 && slices.Contains(ids, l.ID) {
-				p := cl.editProgram()
-				p.Leases = slices.Clone(p.Leases)
+		if cl.program == nil || !slices.ContainsFunc(cl.program.Leases, revoked) {
+			continue
+		}
+		// It is no loss if the program asked for it, or has moved its keys to another lease.
+		p := cl.editProgram()
+		replaced := !hadKeys && slices.ContainsFunc(p.Leases, live)
+		p.Leases = without(p.Leases, func(l state.ProgramLease) bool {
+			return revoked(l) && (replaced || c.asksToRevoke(cl.id, l.ID))
+		})
+		for i, l := range p.Leases {
+			if revoked(l) {
 				p.Leases[i].LostAt = c.env.Now()
 			}
 		}
 	}
+}
+
+func (c *Clients) asksToRevoke(client int, id lease.ID) bool {
+	return slices.ContainsFunc(c.Ops, func(o *api.Op) bool {
+		revoke, ok := o.Body.(*api.LeaseRevoke)
+		return ok && revoke.ID == id && o.Client() == client && o.State != api.OpFailed
+	})
 }

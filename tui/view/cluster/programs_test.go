@@ -1,10 +1,12 @@
 package cluster
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/protobuf/proto"
 
 	"etcdscope/cluster/config"
 	"etcdscope/scopetest/effort"
@@ -38,4 +40,30 @@ func TestLongWriteOfProgramIsInEveryLog(t *testing.T) {
 			t.Errorf("the newest entry is in %d logs:\n%s", len(members), f.Trimmed())
 		}
 	}
+}
+
+// TestPatroni replays what the first node of a Patroni cluster does: it takes the leader key with a plain put, and
+// abandons its first lease.
+func TestPatroni(t *testing.T) {
+	r := viewtest.Start(t, config.Config{Nodes: 3, Seed: 7}, "campaign n1\nrun 1s")
+	want := func(text string) {
+		t.Helper()
+		if got := strings.Join(r.Input().DescribePrograms(), "\n"); !regexp.MustCompile(text).MatchString(got) {
+			t.Errorf("got %q, want %s", got, text)
+		}
+	}
+	p := &viewtest.Program{Client: 2, Name: "Patroni"}
+	for _, m := range []proto.Message{
+		&pb.LeaseGrantRequest{ID: 1, TTL: 2}, &pb.LeaseGrantRequest{ID: 2, TTL: 20},
+		&pb.PutRequest{Key: []byte("/db/leader"), Value: []byte("pg1"), Lease: 2},
+	} {
+		r.Send(p, 1, m)
+		r.Script("run 2s")
+	}
+	want(`n1, lease [\d.]+/20 s, leads /db/leader$`)
+	r.Send(p, 2, &pb.LeaseRevokeRequest{ID: 2})
+	for r.View().Leader().Store.Revision < 3 { // stop before the response arrives
+		r.Script("run 1ms")
+	}
+	want(`at n2$`)
 }
