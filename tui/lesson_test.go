@@ -9,11 +9,13 @@ import (
 	"time"
 
 	"etcdscope/cluster/command/cue"
+	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/playback"
 	"etcdscope/tui/view"
 )
 
@@ -361,4 +363,35 @@ func TestTypedAnswerBeforeAChoice(t *testing.T) {
 		}
 	}
 	t.Fatal("no question was asked")
+}
+
+// TestDemosMove checks that most of a demo's playback shows activity, such as a message in flight or a write to disk.
+// Idle heartbeats do not count.
+func TestDemosMove(t *testing.T) {
+	var moving, total int
+	for _, group := range lessons.Demos() {
+		for _, l := range effort.Sample(group.Lessons, 9) {
+			m := open(t, Options{Lesson: l}, 80, 24).m
+			for m.clock.scripted() {
+				before := m.clock.player.Now()
+				m.Advance(100 * time.Millisecond)
+				if total++; m.Playing() && m.clock.player.Now() > before && nearActivity(m.session, &m.clock.player) {
+					moving++
+				}
+			}
+		}
+	}
+	if t.Logf("%d of %d frames move", moving, total); 2*moving < total {
+		t.Error("want at least half")
+	}
+}
+
+// nearActivity reports whether an event other than routine work is at most one network hop ahead of a playback of s.
+func nearActivity(s *session.Session, p *playback.Player) bool {
+	for id := p.Session().Pos() + 1; id <= s.Pos() && s.Event(id).At <= p.Now()+s.Config().Timing.LinkMax; id++ {
+		if s.Event(id).Level >= event.LevelProtocol {
+			return true
+		}
+	}
+	return false
 }

@@ -1,29 +1,23 @@
 package playback
 
 import (
-	"slices"
 	"time"
 
-	"etcdscope/cluster/api"
-	"etcdscope/cluster/clock"
-	"etcdscope/cluster/state"
-	"etcdscope/cluster/transport"
 	"etcdscope/lessons"
-	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
-	"etcdscope/raft"
 )
 
-// demo tracks the progress through the segments of a demo. Each caption is shown while its segment plays, and the
-// segment's last frame is then held until the caption has been read.
+// demo tracks the progress through the segments of a demo. A segment plays while its caption is read, and its last
+// frame is then held briefly.
 type demo struct {
 	segments []lessons.SegmentView // empty if the playback has none
 	current  int
+	schedule schedule      // of the current segment; empty before its first frame
 	elapsed  time.Duration // wall time in the current segment
 	holdEnd  time.Duration // value of elapsed at which the next segment starts; 0 while still playing
 }
 
-// minHold is the extra time for which a segment's last frame stays visible after the caption's reading time.
+// minHold is the minimum time for which a segment's last frame, which shows the outcome, stays visible.
 const minHold = 1200 * time.Millisecond
 
 // SetSegments divides the playback that has just started into segments, of which there must be at least one.
@@ -38,7 +32,7 @@ func (p *Player) advanceDemo(v *FrameContext, wall time.Duration) (done bool, er
 	d := &p.demo
 	d.elapsed += wall
 	switch segment := &d.segments[d.current]; {
-	case d.holdEnd == 0 && (v.ReducedMotion || p.move(v, wall)):
+	case d.holdEnd == 0 && (v.ReducedMotion || p.moveDemo(v, segment)):
 		// Seek by event ID, because the next segment starts at the same virtual time.
 		err = p.clone.Seek(segment.To)
 		p.now, d.holdEnd = p.end, max(d.elapsed, i18n.ReadingTime(segment.Text.In(v.Lang)))+minHold
@@ -51,6 +45,21 @@ func (p *Player) advanceDemo(v *FrameContext, wall time.Duration) (done bool, er
 	return done, err
 }
 
+// moveDemo advances the displayed time by the segment's schedule and reports whether it has reached the end.
+func (p *Player) moveDemo(v *FrameContext, segment *lessons.SegmentView) (done bool) {
+	d := &p.demo
+	if d.schedule.points == nil {
+		d.schedule = newSchedule(v.Session, segment, p.now)
+	}
+	duration := d.schedule.duration(i18n.ReadingTime(segment.Text.In(v.Lang)))
+	if d.elapsed >= duration {
+		return true
+	}
+	p.now = d.schedule.at(float64(d.elapsed) / float64(duration))
+	_, err := v.Interruptibly(p.seek)
+	return err != nil
+}
+
 // Segment returns the 1-based number of the current segment and the segment. The number is 0 if there are no segments.
 func (p *Player) Segment() (int, lessons.SegmentView) {
 	if d := &p.demo; len(d.segments) > 0 {
@@ -61,26 +70,3 @@ func (p *Player) Segment() (int, lessons.SegmentView) {
 
 // Holding reports whether the last frame of a segment is being held.
 func (p *Player) Holding() bool { return p.demo.holdEnd > 0 }
-
-// segmentRate returns the minimum rate for a segment. since is the ID of the event before the segment, and idle is the
-// virtual time until the next key event. The caption is visible from the start, so the simulation must reach the
-// described events quickly, except during a timer countdown.
-func segmentRate(v *state.View, s explain.Situation, since uint64, idle clock.Time) float64 {
-	hop := float64(v.Config.Timing.LinkMax)
-	switch {
-	case s.Kind == explain.NoLeader, s.Kind == explain.SilentLeader, s.Kind == explain.ClientPaused:
-		return 0
-	case s.Event > since, busy(v):
-		return 1.3 * hop
-	}
-	return max(8*hop, 4*float64(idle)) // nothing has happened since the previous segment
-}
-
-// busy reports whether a message other than a heartbeat is in flight or a recent request is pending.
-func busy(v *state.View) bool {
-	return slices.ContainsFunc(v.InFlight, func(f transport.InFlight) bool {
-		return !f.Held && f.Type != raft.MsgHeartbeat && f.Type != raft.MsgHeartbeatResp
-	}) || slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
-		return o.State == api.OpPending && v.At-o.CallTime < 4*v.Config.Timing.LinkMax
-	})
-}

@@ -105,9 +105,6 @@ func (p *Player) readableRate(v *FrameContext, idle clock.Time, wall time.Durati
 	if overdue := p.pacer.shown - p.pacer.reading; overdue > 0 { // the banner's reading time has passed
 		rate *= 1 + 2*overdue.Seconds()
 	}
-	if n, segment := p.Segment(); n > 0 {
-		rate = max(rate, segmentRate(state, v.Situation, segment.From, idle))
-	}
 	p.elapsed += wall
 	return rate * max(1, p.elapsed.Seconds()/hurrySeconds)
 }
