@@ -42,6 +42,7 @@ func (l *lessonMode) decorate(in *screen.Input) {
 	// While the playback pauses on the last frame of a demo segment, the headline states the segment's outcome.
 	case n > 0:
 		in.Cue = &screen.Cue{Narration: i18n.Narration{Text: segment.Text.In(in.Lang)}}
+		in.Side = nil // it would hold only the title, which the status bar shows
 		in.Since, in.Finished, in.Paused = segment.From, player.Holding(), player.Holding()
 	case player.Playing() && slices.Contains(v.Hidden, lessons.Headline):
 		prompt(a.look.t("screen.look"), a.look.t("screen.look-then-bet"))

@@ -43,7 +43,7 @@ func (t *timeline) draw(f *frame.Frame, r frame.Rect, in *Input) {
 	now := t.column(in.Now)
 	f.HLine(t.rail.X, r.Y, t.rail.W, c.Line, '─')
 	f.HLine(t.rail.X, r.Y, now-t.rail.X, c.Line, '━')
-	t.drawMarks(f, in, now, r.Right()-frame.Width(label))
+	t.drawMarks(f, in, now, r.Right()-frame.Width(label)-1)
 	for _, b := range in.Branches {
 		if x := t.column(b.ForkTime); b.Parent != "" && b.ForkAt <= in.End && f.Cell(x, r.Y).FG == c.Line.FG {
 			f.Rune(x, r.Y, c.Follower.Text, '┬')

@@ -38,7 +38,7 @@ func (v *View) layout(r frame.Rect, in *view.Input) (boxes [numPanels]frame.Rect
 	switch {
 	case v.zoomed:
 		boxes[v.selectedPanel(in)] = r
-	case r.W >= 96 && r.H >= 26 && !in.Projector:
+	case r.W >= 96 && r.H >= 26 && !in.Projector && !v.onlyLocks():
 		// The row of lease and lock panels may grow, but only into space that the requests panel does not need.
 		leases, locks := max(2*len(v.leases.list), 2)+border, max(len(v.contenders)+1, 2)+border
 		free := r.H - max(2*len(v.chart.Bars)+8, r.H/3)
@@ -54,6 +54,10 @@ func (v *View) layout(r frame.Rect, in *view.Input) (boxes [numPanels]frame.Rect
 	}
 	return boxes
 }
+
+// onlyLocks reports whether the clients contend for locks without sending requests of their own. The requests panel,
+// which would be empty, is then omitted.
+func (v *View) onlyLocks() bool { return len(v.chart.Bars) == 0 && len(v.contenders) > 0 }
 
 // stack lays out the panels vertically. It divides h rows among the non-empty panels, serving the selected panel first.
 // The requests panel gets the remaining rows.
@@ -84,7 +88,9 @@ func (v *View) stack(h int, in *view.Input) (heights [numPanels]int) {
 	if h >= wanted[pathPanel] && !in.Projector { // an unselected path is shown only if it fits completely
 		grant(pathPanel, wanted[pathPanel])
 	}
-	if heights[requestsPanel] > 0 || h > border {
+	if v.onlyLocks() && heights[locksPanel] > 0 {
+		heights[locksPanel] += h
+	} else if heights[requestsPanel] > 0 || h > border {
 		heights[requestsPanel] += h
 	}
 	return heights
