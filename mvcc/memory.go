@@ -28,8 +28,8 @@ var ErrResponseTooLarge = errors.New("etcdscope: the response to the transaction
 // KeyValueMemory estimates the memory in bytes of a KeyValue in a response, besides its key and value.
 const KeyValueMemory = 128
 
-// checkMemory returns an error if executing r along p would allocate far more than the size of r. It depends only on the
-// applied entries, so all members decide alike.
+// checkMemory returns an error if executing r along p would allocate far more than the size of r. It depends only on
+// the applied entries, so all members decide alike.
 func (s *Store) checkMemory(r *TxnRequest, p *path) error {
 	var ranges []*RangeOp
 	copied := int64(0)

@@ -3,7 +3,7 @@
 // Share codes, saved sessions, scripts, lessons and the requests of external clients are all untrusted, and a few bytes
 // of any of them can ask for gigabytes. Code that allocates on their behalf therefore charges an [Account] first, or
 // compares its estimate with one of the shares below. Estimates depend only on the simulated state, never on the Go
-// heap, so an input is accepted or refused alike on every platform, including the browser.
+// heap, so the same input is always accepted or always refused, and they also work in a browser.
 package budget
 
 import "etcdscope/cluster/errdefs"

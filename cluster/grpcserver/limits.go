@@ -15,9 +15,9 @@ import (
 	"etcdscope/cluster/budget"
 )
 
-// Anybody who can reach a port can make the server allocate, with or without credentials. Each stage of a call therefore
-// has a share of memory. A call that does not fit gets etcd's error for an overloaded member. See also inbound.go and
-// codec.go.
+// Anybody who can reach a port can make the server allocate, with or without credentials. Each stage of a call
+// therefore has a share of memory. A call that does not fit gets etcd's error for an overloaded member. See also
+// inbound.go and codec.go.
 
 // shares holds the bytes in use at each stage, for all ports together.
 type shares struct {
@@ -107,8 +107,8 @@ func (f *Server) admitStream(ctx context.Context, info *tap.Info) (context.Conte
 	return ctx, nil
 }
 
-// holdResult charges the result of o until the call of ctx ends. If the result does not fit, holdResult returns a failed
-// operation instead. It must be called on the session's goroutine, so that results cannot pile up uncharged.
+// holdResult charges the result of o until the call of ctx ends. If the result does not fit, holdResult returns a
+// failed operation instead. It must be called on the session's goroutine, so that results cannot pile up uncharged.
 func (f *Server) holdResult(ctx context.Context, o *api.Op) *api.Op {
 	switch n := o.ResponseBytes(); {
 	case n <= smallMessage:

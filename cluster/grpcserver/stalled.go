@@ -40,8 +40,8 @@ func (s *stalls) noteTraffic(n int64) {
 	}
 }
 
-// largeBatch is the number of events from which a watch response counts as traffic. Watchers share the values of events,
-// but not the lists.
+// largeBatch is the number of events from which a watch response counts as traffic. Watchers share the values of
+// events, but not the lists.
 const largeBatch = 64
 
 // noteQueued records that n has been added to the outbox of w.

@@ -174,3 +174,33 @@ func TestLoadTrimsBranches(t *testing.T) {
 		}
 	}
 }
+
+// TestLargeWritesSurviveFaults makes members snapshot and purge by size while one lags, and then cuts the power.
+func TestLargeWritesSurviveFaults(t *testing.T) {
+	for _, fault := range effort.Sample([][2]string{{"crash n3", "restart n3"}, {"pause n3", "resume n3"}}, 2) {
+		s := begin(t, config.Config{Seed: 1, Nodes: 3, Profile: config.ProfileEtcd}, Options{})
+		give(t, s, "run 3s", fault[0], "run 3s")
+		puts := effort.Pick(20, 40, 50)
+		for i := range puts {
+			give(t, s, fmt.Sprintf("put k %d --val-size 1000000 --via n1", i), "run 20ms")
+		}
+		for _, m := range s.View().Members[:2] {
+			written := int64(0)
+			for _, f := range m.Disk.Files {
+				written += f.Written
+			}
+			if entries := m.Raft.Last - m.Raft.First; written > 17<<20 || entries > 18 {
+				t.Errorf("%s: n%d keeps %d bytes of WAL and %d entries", fault[0], m.ID, written, entries)
+			}
+		}
+		give(t, s, fault[1], "run 3s", "poweroff all", "restart all", "run 5s")
+		for _, m := range s.View().Members {
+			if !m.Up || m.Store.Revision != int64(1+puts) {
+				t.Errorf("%s: n%d has not recovered all writes: %s", fault[0], m.ID, m.DownReason)
+			}
+		}
+		if found := s.Violations(); len(found) > 0 {
+			t.Errorf("%s: %+v", fault[0], found)
+		}
+	}
+}

@@ -29,7 +29,7 @@ func (s *Session) manage(c *command.Call) (reply.Result, error) {
 	case command.Load:
 		return reply.Result{Code: reply.Loaded, Text: c.Name}, s.loadFile(c.Name)
 	case command.Share:
-		if !s.overwrite && s.HasExternalValues() {
+		if !s.overwrite && s.cur.root().past.complete() && s.HasExternalValues() { // else ShareCode explains its refusal
 			return reply.Result{}, &errdefs.CommandError{Reason: errdefs.SharesExternalValues}
 		}
 		code, err := s.ShareCode()

@@ -104,8 +104,8 @@ func (s *Session) commandCost(c *control.Command) int64 {
 const smallCommand = 16 << 10
 
 // admit returns an error with the reason errdefs.OutOfMemory if executing c would take the cluster beyond its budget.
-// Faults and repairs are always admitted. The last part of the budget is reserved for requests that help to free memory,
-// and for recorded commands, which were admitted once.
+// Faults and repairs are always admitted. The last part of the budget is reserved for requests that help to free
+// memory, and for recorded commands, which were admitted once.
 func (s *Session) admit(c *control.Command, recorded bool) error {
 	if c.ClientAction == nil && attachedBytes(c) == 0 {
 		return nil

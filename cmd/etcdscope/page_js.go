@@ -7,6 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"etcdscope/cluster/budget"
 	"etcdscope/tui"
 	"etcdscope/tui/copying"
 	"etcdscope/tui/frame"
@@ -19,6 +20,10 @@ import (
 
 // isTerminal always reports true: in a browser all output is interactive.
 func isTerminal(any) bool { return true }
+
+// clusterBytes is the memory that one simulated cluster may use. It is halved here, because the estimates do not
+// include the copy of each bbolt file that stands in for its memory mapping.
+const clusterBytes = budget.Cluster / 2
 
 // memoryCheckInterval is the minimum time between memory checks. It is long because file operations are slow here.
 const memoryCheckInterval = time.Second

@@ -31,7 +31,9 @@ type server struct {
 }
 
 func startServer(t *testing.T, flags ...string) *server {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.Context()), effort.Pick[time.Duration](3, 3, 30)*time.Minute)
+	// The server outlives the test's context, so that cleanups can still inspect it.
+	limit := effort.Pick(3*time.Minute, 5*time.Minute, 40*time.Minute)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.Context()), limit)
 	s := &server{t: t, cmd: exec.CommandContext(ctx, "etcdscope", append([]string{"serve", "--port", "0"}, flags...)...)}
 	s.cmd.Env = append(os.Environ(), "LC_ALL=C")
 	for name, value := range configEnv(t.TempDir()) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
+	"etcdscope/cluster/budget"
 	"etcdscope/tui"
 	"etcdscope/tui/copying"
 	"etcdscope/tui/window"
@@ -18,6 +19,9 @@ func isTerminal(side any) bool {
 	f, ok := side.(*os.File)
 	return ok && term.IsTerminal(f.Fd())
 }
+
+// clusterBytes is the memory that one simulated cluster may use.
+const clusterBytes = budget.Cluster
 
 // memoryCheckInterval is the minimum time between memory checks, short enough that usage cannot grow much in between.
 const memoryCheckInterval = 50 * time.Millisecond

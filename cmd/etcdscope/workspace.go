@@ -44,6 +44,7 @@ func (w *workspace) sessions() (session.Options, error) {
 	}
 	return session.Options{
 		Dir: w.dir.Path, CheckCancel: w.beforeEvent, Progress: w.onReplayProgress, OnCrash: w.crashReporter.saveReport,
+		ClusterBytes: clusterBytes,
 	}, nil
 }
 
@@ -72,7 +73,8 @@ func (w *workspace) checkMemory() error {
 	w.lastCheck.Store(now)
 	room := budget.Total - unmanagedMemory - w.dir.DiskUsage()
 	if os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(max(room, unmanagedMemory))
+		// Keep a further margin while that is cheap, because a starved collector overshoots its limit.
+		debug.SetMemoryLimit(max(room-unmanagedMemory, min(room, liveHeap()*5/4), unmanagedMemory))
 	}
 	if liveHeap() <= room {
 		return nil

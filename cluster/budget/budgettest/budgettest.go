@@ -31,8 +31,8 @@ func reserved() uint64 {
 	return all[0].Value.Uint64()
 }
 
-// Scripts returns short scripts for a three-member cluster that ask for gigabytes, each in a different way. The cheapest
-// to refuse come first.
+// Scripts returns short scripts for a three-member cluster that ask for gigabytes, each in a different way. The
+// cheapest to refuse come first.
 func Scripts() []string {
 	const large, start = "put k v --val-size 10485760", "run 2s\n"
 	const value = "put k v --val-size 1500000\nrun 1s\n"
@@ -49,8 +49,8 @@ func Scripts() []string {
 	}
 }
 
-// Mutate returns a variant of script in which some lines are repeated, dropped or taken from other Scripts. It stands in
-// for the fuzzing engine, which does not run under js/wasm.
+// Mutate returns a variant of script in which some lines are repeated, dropped or taken from other Scripts. It stands
+// in for the fuzzing engine, which does not run under js/wasm.
 func Mutate(script string, seed uint64) string {
 	all, drawn := Scripts(), uint64(0)
 	below := func(n int) int {
