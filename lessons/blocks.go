@@ -33,6 +33,7 @@ func fences() []struct {
 		{"ask", (*reader).readAsk},
 		{"do", func(r *reader, f fenceBlock) { r.once(&r.step.Do, padded("do"), f.lines) }},
 		{"choose", (*reader).readChoose},
+		{"moves", (*reader).readMoves},
 		{"solution", (*reader).readSolution},
 		{"story", (*reader).readStory},
 		{"goal", (*reader).readGoal},
@@ -217,7 +218,11 @@ func (r *reader) readGoal(f fenceBlock) {
 		case found && name == "within":
 			g.Within = r.amount(l.LineNumber, rest, "ticks")
 		case found && name == "budget":
-			g.Budget = r.amount(l.LineNumber, rest, "faults")
+			unit := "faults"
+			if len(r.step.Moves) > 0 {
+				unit = "moves"
+			}
+			g.Budget = r.amount(l.LineNumber, rest, unit)
 		case found && name == "par":
 			g.MinCommands = r.amount(l.LineNumber, rest, "commands")
 		case found && isName(name):

@@ -2,10 +2,14 @@ package lessons
 
 // IsDeadEnd reports whether the step's solution can no longer reach the goal from the current state. It runs the
 // solution in a clone of the session and ignores errors from commands that were already issued. It always returns false
-// for lessons with ports, because requests from etcdctl cannot be undone.
+// for lessons with ports, because requests from etcdctl cannot be undone, and for puzzles, which have other
+// solutions.
 func (p *Player) IsDeadEnd() (bool, error) {
 	step, run, prog, ok := p.step()
 	if !ok || run.met || run.waits(step) || step.WatchOnly() || p.now() == run.start || p.lesson.UsesEtcdctl {
+		return false, nil
+	}
+	if len(step.Moves) > 0 {
 		return false, nil
 	}
 	clone, err := p.Session().Clone()

@@ -130,7 +130,7 @@ func (j *evaluator) rules(step *Step, run *stepRun, prog *stepProgram) {
 	if g.Within > 0 && j.p.ticks() > int64(g.Within) {
 		fail(g.LineNumber, "goal.within", g.Within)
 	}
-	if g.Budget >= 0 && j.p.Session().FaultCount() > g.Budget {
+	if g.Budget >= 0 && j.p.spent(step) > g.Budget {
 		fail(g.LineNumber, "goal.budget", g.Budget)
 	}
 }

@@ -85,6 +85,7 @@ type Step struct {
 	Question   *Question   // question to answer first, or nil
 	Do         i18n.String // tells the learner what to press or type
 	Choices    []Choice    // actions that the learner can choose repeatedly; replaces Do
+	Moves      []Move      // in a puzzle, the kinds of commands that may be used; goes with Do
 	Solution   []Line      // commands that reach the goal; played automatically if WatchOnly
 	Segments   []Segment   // for a demo, Solution split into narrated segments
 	Goal       Goal
@@ -147,7 +148,7 @@ type Goal struct {
 	Keep        []Line // predicates that must hold throughout the step
 	Never       []Line // predicates that must never hold during the step
 	Within      int    // time limit in ticks, or 0 for none (Verify then applies DefaultTicks)
-	Budget      int    // maximum number of fault commands, or -1 for no limit
+	Budget      int    // maximum number of faults, or of moves in a puzzle; -1 for no limit
 	MinCommands int    // fewest commands known to reach the goal, or 0
 
 	Reasons map[int]i18n.String // what to say if a Keep or Never line fails, by line number

@@ -106,6 +106,9 @@ func (w *linter) step(s *Step) {
 	for _, c := range s.Choices {
 		w.text(c.LineNumber, i18n.Text("part.choice"), c.Text, optionLimit)
 	}
+	for _, m := range s.Moves {
+		w.text(m.LineNumber, i18n.Text("part.choice"), m.Text, optionLimit)
+	}
 	for _, h := range s.Hints {
 		w.text(h.LineNumber, i18n.Text("part.hint"), h.Text, textLimit)
 		if h.Text.Empty() {

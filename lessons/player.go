@@ -374,7 +374,11 @@ func (p *Player) mayRun(c *command.Call) error {
 		return ErrUnanswered
 	case slices.ContainsFunc(step.Deny, named):
 		return &errdefs.CommandError{Reason: errdefs.NotInStep, Text: name}
-	case len(step.Allow) > 0 && !slices.ContainsFunc(step.Allow, named):
+	case len(step.Moves) > 0 && c.Command != nil:
+		if names := step.moveNames(len(p.Session().View().Members)); !slices.Contains(names, name) {
+			return &errdefs.CommandError{Reason: errdefs.OnlyInStep, Alternatives: names}
+		}
+	case len(step.Moves) == 0 && len(step.Allow) > 0 && !slices.ContainsFunc(step.Allow, named):
 		return &errdefs.CommandError{Reason: errdefs.OnlyInStep, Alternatives: texts(step.Allow)}
 	case c.Action == command.Undo && !p.mayUndo(run):
 		return &errdefs.CommandError{Reason: errdefs.NothingToUndoInStep}

@@ -55,7 +55,8 @@ type PlayerView struct {
 	Layers     []string        // see View.Layers
 	Highlights []cue.Highlight // what the text on display is about
 
-	FaultsUsed, Budget int // faults injected in this step, and their limit; Budget is 0 if there is none
+	Moves              []Move // see Step.Moves
+	BudgetUsed, Budget int    // see Goal.Budget; Budget is 0 if there is none
 }
 
 // Condition is one line of the goal.
@@ -109,7 +110,7 @@ func (p *Player) View() PlayerView {
 	}
 	v.conclude(step, run)
 	v.StepID, v.Text, v.Do, v.Note = step.ID, step.Text, step.Do, step.Note
-	v.FaultsUsed, v.Budget = p.Session().FaultCount(), max(step.Goal.Budget, 0)
+	v.Moves, v.BudgetUsed, v.Budget = step.Moves, p.spent(step), max(step.Goal.Budget, 0)
 	v.NewScene = step.Scene != nil && p.at > 0
 	highlights := step.Highlights
 	if run.met && step.HighlightsAfter != nil {

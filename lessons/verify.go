@@ -220,6 +220,7 @@ func (h *verifier) step(step *Step, i int) (bool, error) {
 		h.problem(step.Goal.LineNumber, i18n.Text("fix.holds-before"), "step", step.ID)
 	}
 	h.drawn(step, step.Highlights)
+	h.moves(step)
 	for m := range step.Mistakes {
 		if err := h.mistake(step, &step.Mistakes[m], run); err != nil {
 			return false, err

@@ -51,7 +51,7 @@ func (l *lessonMode) decorate(in *screen.Input) {
 		prompt(a.look.t("screen.your-bet"), v.Question.Text.In(in.Lang))
 	case len(v.Choices) > 0 && !v.CanUndoChoice && !v.GoalMet:
 		prompt(a.look.t("screen.your-move"), a.look.t("screen.choose"))
-	case v.FellShort() && in.Paused: // a green banner would look like success
+	case v.FellShort() && (in.Paused || v.Failure.Failed()): // a green banner would look like success
 		prompt(a.look.t("lesson-page.not-yet-headline"), "")
 		in.Cue.KeepText = true
 	case v.ShellLine != "" && v.CommandsUsed == 0:

@@ -42,7 +42,8 @@ func (l *lessonMode) interceptKey(key string) bool {
 		return true
 	}
 	b := a.keys.find(key)
-	if key == "enter" && a.display.selection.Kind == view.Nothing { // there is nothing to inspect
+	// With nothing selected there is nothing to inspect. In a puzzle, the selection is the target of the fault keys.
+	if key == "enter" && (a.display.selection.Kind == view.Nothing || len(l.player.View().Moves) > 0) {
 		b = a.keys.named("continue")
 	} else if b == nil || b.group != lessonKeys || b.reason() != "" {
 		return false
@@ -53,6 +54,9 @@ func (l *lessonMode) interceptKey(key string) bool {
 
 func (l *lessonMode) keyBar() []string {
 	names := []string{"continue", "take-over", "answer"}
+	if v := l.player.View(); v.AwaitsMove() {
+		return l.puzzleBar(&v)
+	}
 	if l.player.View().CanUndoChoice {
 		names = append(names, "undo")
 	}
@@ -84,6 +88,8 @@ func (k lessonActions) nextStep() {
 	switch {
 	case v.AwaitsText():
 		a.reader.askAnswer(k.answer)
+	case v.AwaitsMove():
+		k.openMoves()
 	case over && k.next != nil:
 		a.menu.lessonStarter(k.next)()
 	case over:
@@ -194,7 +200,7 @@ func (k lessonActions) needsReplay() bool {
 
 func (k lessonActions) cannotContinue() string {
 	switch v := k.player.View(); {
-	case v.AwaitsText(), v.Finished, v.GoalMet:
+	case v.AwaitsText(), v.AwaitsMove(), v.Finished, v.GoalMet:
 		return ""
 	case v.Waiting:
 		return k.app.look.t("lesson-page.answer-first")

@@ -67,6 +67,9 @@ func New(v *lessons.PlayerView, s Style) *Page {
 		}
 	case v.Failure.Failed():
 		n.add(rankEssential, screentext.Bad, FailureMessage(&v.Failure, s))
+		if len(v.Moves) > 0 && len(v.Hints) > 0 {
+			n.add(rankText, screentext.Hint, v.Hints[0].In(s.Lang))
+		}
 	case v.GoalMet:
 		n.addResult(v)
 	default:
@@ -128,6 +131,9 @@ func (n *Page) addTask(v *lessons.PlayerView) {
 		n.mark(rankEssential, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Do.In(n.Lang))
 	}
 	n.shell(v)
+	if v.AwaitsMove() {
+		n.key(rankEssential, screentext.Strong, "enter", n.text("lesson-page.make-move"))
+	}
 	if v.AwaitsChoice() {
 		n.add(rankQuestion, screentext.Plain, n.text("lesson-page.try-bet"))
 	}
@@ -139,7 +145,7 @@ func (n *Page) addTask(v *lessons.PlayerView) {
 		n.add(rankEssential, screentext.Warning, n.text("lesson-page.not-yet"))
 	}
 	if v.Budget > 0 {
-		n.add(rankText, screentext.Faint, n.text("lesson-page.budget", "used", v.FaultsUsed, "budget", v.Budget))
+		n.add(rankText, screentext.Faint, n.text("lesson-page.budget", "used", v.BudgetUsed, "budget", v.Budget))
 	} else if v.MinCommands > 0 {
 		n.add(rankCount, screentext.Faint, n.text("lesson-page.moves", "used", v.CommandsUsed, "par", v.MinCommands))
 	}

@@ -144,8 +144,14 @@ func (t *repl) task(v *lessons.PlayerView) {
 		return
 	}
 	t.paragraph(t.text("plain.do"), v.Do)
+	for _, m := range v.Moves {
+		t.print("  " + m.Text.In(t.lang()) + ": " + m.Template)
+	}
+	if len(v.Moves) > 0 {
+		t.say("lesson-page.type-move")
+	}
 	if v.Budget > 0 {
-		t.say("lesson-page.budget", "used", v.FaultsUsed, "budget", v.Budget)
+		t.say("lesson-page.budget", "used", v.BudgetUsed, "budget", v.Budget)
 	}
 	t.shellLine(v)
 	for _, c := range v.Choices {
