@@ -53,6 +53,7 @@ type PlayerView struct {
 
 	Member     raft.ID         // see View.Member
 	Layers     []string        // see View.Layers
+	QuietRules []string        // disabled rules not to name yet; see Player.Deviation
 	Highlights []cue.Highlight // what the text on display is about
 
 	Moves              []Move // see Step.Moves
@@ -99,6 +100,7 @@ func (p *Player) View() PlayerView {
 		End: l.End, InPractice: l.InPractice, Subtitle: l.Subtitle, Terms: l.Terms, Reading: l.Reading,
 		Client: p.stage().scene.Client, Writes: p.stage().scene.Writes, Finished: p.at == len(l.Steps),
 	}
+	v.QuietRules = p.quietRules()
 	look := p.look()
 	v.Focus, v.Zoom, v.Member, v.Layers = look.Focus, look.Zoom, look.Member, look.Layers
 	if n := len(l.Steps); p.at == n && n > 0 { // keep the outcome of the last step visible

@@ -40,7 +40,7 @@ func (l *lessonMode) completeMove(title, line string) {
 
 // moveKeys maps a command to the binding of the key that issues it.
 var moveKeys = map[string]string{
-	"crash": "crash", "restart": "restart", "pause": "pause-member", "campaign": "campaign", "partition": "partition",
+	"crash": "crash", "restart": "restart", "pause": "pause-member", "campaign": "timeout", "partition": "partition",
 }
 
 // puzzleBar returns the key bar of a puzzle, which starts with the fault keys that the puzzle allows.

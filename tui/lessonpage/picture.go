@@ -18,7 +18,7 @@ const pictureW, pictureH = 74, 35
 
 // Direct sets the member, the layers and the highlights that the lesson's current step asks for.
 func Direct(in *view.Input, v *lessons.PlayerView) {
-	in.Highlights = v.Highlights
+	in.Highlights, in.QuietRules = v.Highlights, v.QuietRules
 	if in.Selection == (view.Selection{}) {
 		in.Selection.Member = v.Member
 	}

@@ -53,6 +53,7 @@ type Input struct {
 
 	Targets []Target // selectable areas drawn in this frame; the caller truncates the slice before Draw
 
+	QuietRules []string        // disabled rules not to list as faults, because a lesson has not introduced them
 	Highlights []cue.Highlight // what a lesson's text is about; see DrawHighlights
 	Areas      []Area          // other areas drawn in this frame, if there are highlights; truncated like Targets
 }

@@ -27,7 +27,9 @@ func (f problem) String() string {
 func (p *painter) faults() (list []problem) {
 	v := p.in.View
 	for _, rule := range v.Config.DisabledEtcdRules() {
-		list = append(list, problem{text: p.in.T("view.cluster.fault.rule", "rule", rule)})
+		if !slices.Contains(p.in.QuietRules, rule) {
+			list = append(list, problem{text: p.in.T("view.cluster.fault.rule", "rule", rule)})
+		}
 	}
 	if sides := p.partition.sides; len(sides) > 1 {
 		parts := make([]string, len(sides))
