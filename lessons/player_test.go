@@ -102,6 +102,7 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 		if _, bad := p.Session().Exec("break " + d.Input); bad != nil {
 			d.Fatalf(t, "%v", bad)
 		}
+		p.Session().BeginLessonStep() // setting the breakpoint is not a move of the learner
 		var hit *session.Breakpoint
 		hit, err = p.Session().WithBreakpoints(func() error {
 			_, err := p.RunTo(clock.Time(ticks)*10*clock.Millisecond, 0)

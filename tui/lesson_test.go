@@ -83,7 +83,7 @@ func TestLessonByKeys(t *testing.T) {
 	}
 	s.press("a").want("Moves: 2. It can be done with 1", "One member alone cannot commit")
 	s.press("R", "a").want("Nobody has done it with fewer")
-	s.press("enter").want("Three members bear one failure.", "enter  Who takes over?")
+	s.press("enter").want("Three members bear one failure.", "enter  Leader election")
 	saved, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
