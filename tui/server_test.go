@@ -197,7 +197,11 @@ func TestWhyDidItHang(t *testing.T) {
 			v.Key("w")
 			time.Sleep(3 * time.Second) // time runs on, and the explanation stays open
 			v.reads(want)
-			v.reads("grpc-go waited")
+			if lines == "pause n1" { // the program never gets to send its user agent
+				v.reads("Client 2 waited")
+			} else {
+				v.reads("grpc-go waited")
+			}
 			if v.Key("w"); lines == "crash n2" {
 				v.reads("n2 has crashed")
 			}

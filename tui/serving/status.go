@@ -14,6 +14,7 @@ import (
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/control"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -100,7 +101,7 @@ func (d *Listeners) lostLease(l i18n.Lang) string {
 	var keys []string
 	ago := clock.Time(-1)
 	for _, x := range d.s.Expiries() {
-		if since := d.s.Now() - x.At; since < clock.Time(stallRetention.Microseconds()) {
+		if since := d.s.Now() - x.At; since < clock.Time(stallRetention.Microseconds()) && d.isLoss(&x) {
 			ago, keys = since, append(keys, x.Keys[:min(len(x.Keys), keyCells)]...)
 		}
 	}
@@ -109,6 +110,14 @@ func (d *Listeners) lostLease(l i18n.Lang) string {
 	}
 	list := cmp.Or(frame.Safe(strings.Join(keys, " ")), i18n.Text("serve.no-keys")[l])
 	return i18n.Text("serve.lease-ended").With(l, "n", int64(ago/clock.Second), "keys", list)
+}
+
+// isLoss reports whether an expired lease had keys, or a program still counted on it.
+func (d *Listeners) isLoss(x *session.Expiry) bool {
+	return len(x.Keys) > 0 || slices.ContainsFunc(d.s.View().Clients, func(c *state.ClientView) bool {
+		return c.Program != nil &&
+			slices.ContainsFunc(c.Program.Leases, func(l state.ProgramLease) bool { return l.ID == x.ID })
+	})
 }
 
 // keyCells is the maximum displayed width of a key.
