@@ -25,6 +25,7 @@ type App struct {
 	server          serverController
 	twin            twinController
 	faults          faults
+	lab             faultLab
 	messages        messages
 	requests        requests
 	stepper         stepper
@@ -79,6 +80,7 @@ func (a *App) connect() {
 	a.server = serverController{runs: r, clock: c, exec: x, responses: &a.responses}
 	a.twin = twinController{runs: r, display: d, clock: c, composer: &a.composer}
 	a.faults = faults{runs: r, display: d, exec: x}
+	a.lab = faultLab{runs: r, display: d, clock: c, exec: x, faults: &a.faults}
 	a.messages = messages{runs: r, display: d, exec: x}
 	a.requests = requests{runs: r, display: d, exec: x}
 	a.stepper = stepper{runs: r, clock: c, composer: &a.composer, exec: x}
@@ -137,7 +139,7 @@ func (a *App) setMode(m mode) {
 	// The driver's caption overrides the banner text of the controllers before it, and an explanation overrides both.
 	a.controllers = []controller{
 		&a.breakpoints, &a.finder, &a.counterexamples,
-		&a.faults, &a.history, &a.requests, &a.glossary, &a.server, m, &a.twin, &a.driver, &a.explainer,
+		&a.faults, &a.lab, &a.history, &a.requests, &a.glossary, &a.server, m, &a.twin, &a.driver, &a.explainer,
 	}
 	a.keys.bind(m.bindings(), a.twin.bindings(a.escape), globalBindings(a))
 }

@@ -10,6 +10,7 @@ func keys(names ...string) []string { return names }
 func globalBindings(a *App) []binding {
 	return slices.Concat(
 		viewBindings(&a.display, &a.faults), timeBindings(&a.clock, &a.stepper), faultBindings(&a.faults),
+		a.lab.bindings(),
 		messageBindings(&a.messages), explainBindings(&a.explainer, &a.requests), historyBindings(&a.history),
 		programBindings(a),
 	)

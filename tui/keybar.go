@@ -24,7 +24,7 @@ const viewHints = "hints"
 
 // freePlayBar is the key bar of free play, in display order.
 var freePlayBar = []string{
-	"escape", "swap-twin", "end-twin", "poweroff", "crash", "put", "partition", "heal", "select", "why", "follow",
+	"escape", "swap-twin", "end-twin", "poweroff", "crash", "put", "partition", "heal", "inject", "select", "why", "follow",
 	"requests", viewHints, "next-view", "run", "next", "previous", "tick", "find", "glossary", "prompt", "help",
 }
 
@@ -33,7 +33,7 @@ var freePlayBar = []string{
 var (
 	optionalKeys = []string{"find", "glossary", "previous", "select"}
 	commonKeys   = []string{
-		"run", "next", "next-view", "partition", "end-twin", "put", "follow", "requests", "heal", "crash", "poweroff",
+		"run", "next", "next-view", "inject", "partition", "end-twin", "put", "follow", "requests", "heal", "crash", "poweroff",
 		"why",
 	}
 	essentialKeys = []string{"swap-twin", "escape", "replay-step", "show-me", "hint", "undo"}

@@ -22,7 +22,8 @@ func (a *App) Click(x, y int) {
 	}
 	a.dirty = true
 	top := a.dialogs.Top()
-	if top == nil && !a.prompt.Open && a.clickScreen(x, y, hit.ID) || a.glossary.click(x, y, hit.ID) {
+	if top == nil && !a.prompt.Open && (a.lab.click(hit) || a.clickScreen(x, y, hit.ID)) ||
+		a.glossary.click(x, y, hit.ID) {
 		return
 	}
 	if top != nil {

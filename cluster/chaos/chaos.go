@@ -21,8 +21,8 @@ const maxFaults = 8
 // Options describes the kinds and the intensity of chaos. Zero fields select the defaults.
 type Options struct {
 	Kinds []string   // elements of Kinds(); by default those of DefaultKinds()
-	Every clock.Time // mean time between two faults; by default six election timeouts
-	Lasts clock.Time // mean duration of a fault; by default four election timeouts
+	Every clock.Time // mean time between two faults; by default ten election timeouts
+	Lasts clock.Time // mean duration of a fault; by default six election timeouts
 }
 
 // Chaos is the state of chaos. It is a value, and its methods return modified copies.
@@ -49,7 +49,7 @@ func (c Chaos) With(o Options, v *state.View) Chaos {
 		o.Kinds = DefaultKinds()
 	}
 	// More than one fault per tick would only keep virtual time from passing.
-	o.Every, o.Lasts = max(cmp.Or(o.Every, 6*election), t.Tick), cmp.Or(o.Lasts, 4*election)
+	o.Every, o.Lasts = max(cmp.Or(o.Every, 10*election), t.Tick), cmp.Or(o.Lasts, 6*election)
 	c.Options, c.Stopping, c.Due = o, false, v.At+election
 	return c
 }

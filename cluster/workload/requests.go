@@ -24,7 +24,7 @@ var kinds = []struct {
 }{
 	{"writes", (*request).write},
 	{"reads", (*request).read},
-	{"transactions", func(r *request) string { return r.compareAndSwap(r.key("k")) }},
+	{"transactions", func(r *request) string { return r.compareAndSwap(r.key("key")) }},
 	{"watches", (*request).watch},
 	{"leases", func(r *request) string { return r.leased(r.key("session")) }},
 	{"locks", (*request).lock},
@@ -81,9 +81,9 @@ func (r *request) send(format string, args ...any) string {
 	return line + fmt.Sprintf(" --via n%d", ready[r.number%uint64(len(ready))])
 }
 
-func (r *request) write() string { return r.send("put %s %d", r.key("k"), r.number) }
+func (r *request) write() string { return r.send("put %s %d", r.key("key"), r.number) }
 
-func (r *request) read() string { return r.send("get %s", r.key("k")) }
+func (r *request) read() string { return r.send("get %s", r.key("key")) }
 
 // compareAndSwap updates key unless it has changed since the client last saw it.
 func (r *request) compareAndSwap(key string) string {
@@ -115,7 +115,7 @@ func (r *request) openWatch(kind, prefix string) string {
 
 // watch keeps a watch open, and writes the keys that it watches.
 func (r *request) watch() string {
-	if line := r.openWatch("watches", "k"); line != "" {
+	if line := r.openWatch("watches", "key"); line != "" {
 		return line
 	}
 	return r.write()

@@ -47,8 +47,8 @@ func TestDeviationOfSeveralRules(t *testing.T) {
 		en, zh string
 	}{
 		{
-			paper, 1, `Rules of etcd are off: "a leader without a quorum steps down" and 4 more.`,
-			"关掉了 etcd 的规则：失去 quorum 的 Leader 退位；还有 4 条。",
+			paper, 1, `Rules of etcd are off: "a leader without a quorum steps down" and 5 more.`,
+			"关掉了 etcd 的规则：失去 quorum 的 Leader 退位；还有 5 条。",
 		},
 		{
 			explain.Deviation{DisabledRules: []string{"fsync", "prevote"}, ShortTimeout: true},

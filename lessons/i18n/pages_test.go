@@ -145,5 +145,5 @@ A line that starts with # is a comment, and so is the rest of a line after "# " 
 
 // groups lists the groups of commands in the order of docs/commands.md.
 func groups() []string {
-	return []string{"time", "nodes", "network", "timers", "clients", "admin", "search", "session", "audience"}
+	return []string{"time", "nodes", "network", "lab", "timers", "clients", "admin", "search", "session", "audience"}
 }

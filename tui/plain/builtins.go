@@ -62,6 +62,7 @@ func clusterBuiltins() []builtin {
 		{
 			name: "mend", usage: "mend", play: true, do: func(t *repl, _ string) { t.repair() },
 		},
+		{name: "faults", usage: "faults [PART]", play: true, do: (*repl).faultMenu},
 		{name: "messages", usage: "messages", play: true, do: (*repl).messages},
 		{name: "log", usage: "log [MEMBER]", play: true, do: (*repl).log},
 		{

@@ -87,6 +87,10 @@ func (t *repl) replayEvents(before uint64, visit func(*event.Event)) {
 
 // narrateEvent narrates the effect of e and the resulting state.
 func (t *repl) narrateEvent(e *event.Event) {
+	if e.Generated() { // only chaos issues commands that are key events
+		t.spoke = true
+		t.say("plain.chaos-does", "command", e.CommandLine())
+	}
 	sc := t.instant()
 	if m := t.reader.Read(sc); m.Event == e.ID && m.Kind.Announcement() == explain.AnnounceOnEvent {
 		t.once(&m)

@@ -27,7 +27,7 @@ var groups = []struct {
 	{[]explain.Kind{explain.AwaitingHeartbeat}, i18n.Text("plain.no-heartbeat")},
 	{[]explain.Kind{explain.LearnerAdded}, i18n.Text("plain.learners")},
 	{[]explain.Kind{explain.Paused}, i18n.Text("plain.frozen")},
-	{[]explain.Kind{explain.Crashed}, i18n.Text("plain.down")},
+	{[]explain.Kind{explain.Crashed, explain.ShutDown}, i18n.Text("plain.down")},
 }
 
 // status prints the state of the members, the faulty links, the disabled rules and the violated invariants.
@@ -58,6 +58,7 @@ func (t *repl) status() {
 	}
 	t.links(v)
 	t.reportOperations(v)
+	t.generators(v)
 	for _, r := range config.Rules() {
 		if !v.Config.On(r.Name) {
 			t.rule(r.Name)

@@ -30,7 +30,7 @@ const (
 )
 
 // samplesPerSecond is the number of state.Activity samples that pass in a second under a workload or chaos.
-const samplesPerSecond = 2
+const samplesPerSecond = 3
 
 // Rate returns the rate for the situation s. wall is the time since the previous call.
 func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall time.Duration) float64 {

@@ -151,7 +151,7 @@ func group(name string, all ...screentext.Choice) []screentext.Choice {
 
 // folded names the key bindings whose buttons are behind More.
 var folded = []string{
-	"broken", "glossary", "undo", "share", "rules", "view", "views", "inspect", "follow", "prompt", "help", "file",
+	"broken", "inject", "glossary", "undo", "share", "rules", "view", "views", "inspect", "follow", "prompt", "help", "file",
 	"escape", "language", "quit",
 }
 
@@ -161,6 +161,7 @@ func (s *State) fold(p *screentext.Page) {
 	for _, name := range folded {
 		offered := slices.ContainsFunc(s.KeyHints, func(o screentext.KeyHint) bool { return o.Name == name && !o.Disabled })
 		if s.Lesson && !offered && slices.Contains([]string{"undo", "share", "rules", "view", "follow"}, name) ||
+			s.Lesson && name == "inject" ||
 			name == "view" && s.Leave != nil || name == "inspect" && s.Inspecting ||
 			name == "broken" && s.Key(name).Disabled {
 			continue
