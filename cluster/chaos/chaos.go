@@ -122,7 +122,7 @@ func (c *Chaos) inject(v *state.View) string {
 			continue
 		}
 		r := Removal{Event: v.Event + 1, At: v.At + d.around(c.Lasts)}
-		if kind == fault.DiskFull.Name || kind == fault.FsyncError.Name {
+		if kind == fault.DiskFull.Name {
 			r.Revive = victim
 		}
 		c.Removals = append(slices.Clip(c.Removals), r)

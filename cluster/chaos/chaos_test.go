@@ -117,6 +117,13 @@ func TestLongRunIsBounded(t *testing.T) {
 			heap = append(heap, liveHeap()>>20)
 		}
 	}
+	// A cluster that is stuck would need no memory either.
+	exec(t, s, "chaos off", "run 3s")
+	for _, m := range s.View().Members {
+		if !m.Up || m.Store.Revision < int64(length/clock.Second)*5 {
+			t.Errorf("n%d is down (%q) or has applied few writes", m.ID, m.DownReason)
+		}
+	}
 	t.Logf("%d events, live heap in MiB: %v", s.Pos(), heap)
 	if effort.Pick(false, false, true) && slices.Max(heap[steps/2:]) > slices.Max(heap[:steps/2])*5/4 {
 		t.Errorf("the live heap keeps growing: %v MiB", heap)

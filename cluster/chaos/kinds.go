@@ -14,9 +14,10 @@ import (
 // partition is the one kind of chaos that is not a fault.Type: it cuts all links between two groups.
 const partition = "partition"
 
-// excluded lists the faults that chaos never injects. A disk that lies is outside Raft's fault model, a power loss tears
-// writes by itself, and a held link is a delayed one.
-var excluded = []*fault.Type{fault.LostFsync, fault.MisdirectedWrite, fault.TornWrite, fault.Hold}
+// excluded lists the faults that chaos never injects. A disk that lies is outside Raft's fault model, and so is a
+// failed fsync, which leaves a hole in the WAL at the next power loss. A power loss tears writes by itself, and a held
+// link is a delayed one.
+var excluded = []*fault.Type{fault.LostFsync, fault.MisdirectedWrite, fault.FsyncError, fault.TornWrite, fault.Hold}
 
 // Kinds returns the names of the kinds of faults that chaos can inject.
 func Kinds() []string {

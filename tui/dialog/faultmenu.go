@@ -153,7 +153,7 @@ func loadEntries(l i18n.Lang, v *state.View) (all []faultEntry) {
 	add(i18n.Text("fault-menu.chaos-under-load"), "workload; chaos", every...)
 	add(i18n.Text("fault-menu.chaos-processes"), "chaos crash poweroff pause", every...)
 	add(i18n.Text("fault-menu.chaos-network"), "chaos partition cut delay loss", every...)
-	add(i18n.Text("fault-menu.chaos-disks"), "chaos slow-disk disk-full fsync-error", every...)
+	add(i18n.Text("fault-menu.chaos-disks"), "chaos slow-disk disk-full poweroff", every...)
 	add(i18n.Text("fault-menu.load-default"), "workload writes reads", rates...)
 	add(i18n.Text("fault-menu.load-watches"), "workload transactions watches", rates...)
 	add(i18n.Text("fault-menu.load-locks"), "workload leases locks", rates...)
