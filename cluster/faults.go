@@ -21,8 +21,8 @@ func (c *Cluster) Kill(ids []raft.ID, e *event.Event) {
 	}
 }
 
-// Stop shuts members down as SIGTERM does. A member stays up until it has finished its requests and, if it is the leader,
-// transferred its leadership.
+// Stop shuts members down as SIGTERM does. A member stays up until it has finished its requests and, if it is the
+// leader, transferred its leadership.
 func (c *Cluster) Stop(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.Stopped, Members: ids}, e)
 	for _, id := range ids {

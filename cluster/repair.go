@@ -9,8 +9,8 @@ import (
 	"etcdscope/raft"
 )
 
-// repairable returns the active faults that match one of targets. A target without a file matches the fault of the whole
-// disk or, if there is none, those of all files.
+// repairable returns the active faults that match one of targets. A target without a file matches the fault of the
+// whole disk or, if there is none, those of all files.
 func (c *Cluster) repairable(targets fault.List) fault.List {
 	active := c.activeFaults()
 	return active.Without(func(a fault.Active) bool {

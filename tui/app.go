@@ -139,7 +139,8 @@ func (a *App) setMode(m mode) {
 	// The driver's caption overrides the banner text of the controllers before it, and an explanation overrides both.
 	a.controllers = []controller{
 		&a.breakpoints, &a.finder, &a.counterexamples,
-		&a.faults, &a.lab, &a.history, &a.requests, &a.glossary, &a.server, m, &a.twin, &a.driver, &a.explainer,
+		&a.faults, &a.history, &a.requests, &a.glossary, &a.server, m, &a.twin, &a.driver, &a.explainer,
+		&a.lab,
 	}
 	a.keys.bind(m.bindings(), a.twin.bindings(a.escape), globalBindings(a))
 }

@@ -32,7 +32,7 @@ type faultLab struct {
 
 func (l *faultLab) bindings() []binding {
 	return inGroup(faultKeys,
-		binding{name: "inject", keys: keys(faultMenuKey), lockable: true, do: l.openMenu},
+		binding{name: "inject", keys: keys(faultMenuKey), lockable: true, do: l.openMenu, offered: l.idle},
 		binding{name: "workload", keys: keys(workloadKey), lockable: true, command: "workload", do: func() {
 			l.toggle("workload", l.session.View().Workload)
 		}},
@@ -40,6 +40,12 @@ func (l *faultLab) bindings() []binding {
 			l.toggle("chaos", l.session.View().Chaos)
 		}},
 	)
+}
+
+// idle reports whether there is nothing for the panel to show. Otherwise the panel names the key of the menu.
+func (l *faultLab) idle() bool {
+	v := l.session.View()
+	return v.Workload == "" && v.Chaos == "" && len(v.Faults()) == 0
 }
 
 // toggle starts a generator with its defaults, or stops it if it is running.

@@ -24,8 +24,8 @@ const viewHints = "hints"
 
 // freePlayBar is the key bar of free play, in display order.
 var freePlayBar = []string{
-	"escape", "swap-twin", "end-twin", "poweroff", "crash", "put", "partition", "heal", "inject", "select", "why", "follow",
-	"requests", viewHints, "next-view", "run", "next", "previous", "tick", "find", "glossary", "prompt", "help",
+	"escape", "swap-twin", "end-twin", "poweroff", "crash", "put", "partition", "heal", "inject", "select", "why",
+	"follow", "requests", viewHints, "next-view", "run", "next", "previous", "tick", "find", "glossary", "prompt", "help",
 }
 
 // These lists give the order in which entries are dropped when the key bar is too narrow. The tick, prompt and help
@@ -33,8 +33,8 @@ var freePlayBar = []string{
 var (
 	optionalKeys = []string{"find", "glossary", "previous", "select"}
 	commonKeys   = []string{
-		"run", "next", "next-view", "inject", "partition", "end-twin", "put", "follow", "requests", "heal", "crash", "poweroff",
-		"why",
+		"run", "next", "next-view", "inject", "partition", "end-twin", "put", "follow", "requests", "heal", "crash",
+		"poweroff", "why",
 	}
 	essentialKeys = []string{"swap-twin", "escape", "replay-step", "show-me", "hint", "undo"}
 )

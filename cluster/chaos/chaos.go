@@ -54,8 +54,8 @@ func (c Chaos) With(o Options, v *state.View) Chaos {
 	return c
 }
 
-// Next returns the command line to execute now, or "", and the state and the time to wait until the next call. A negative
-// wait means that chaos has finished. The line must be executed as the next event.
+// Next returns the command line to execute now, or "", and the state and the time to wait until the next call. A
+// negative wait means that chaos has finished. The line must be executed as the next event.
 func (c Chaos) Next(v *state.View) (line string, next Chaos, wait clock.Time) {
 	line = c.remove(v)
 	if line == "" && !c.Stopping && v.At >= c.Due {

@@ -9,8 +9,8 @@ import (
 )
 
 // The types of faults, each with its name, the part that it affects, its unit, an example, and the command that removes
-// the example. The built-in types have hand-written commands and keep their state in the server, disk, network or client
-// that they affect. Declare new types with [Generic].
+// the example. The built-in types have hand-written commands and keep their state in the server, disk, network or
+// client that they affect. Declare new types with [Generic].
 var (
 	Crash            = builtin("crash", Process, NoArg, "crash n1", "restart n1")
 	Stop             = builtin("stop", Process, NoArg, "stop n1", "restart n1")

@@ -10,8 +10,8 @@ import (
 // ChaosEvents returns the commands with which chaos has injected and removed faults, oldest first. It looks at the
 // retained history up to the current position, and takes time in proportion to its length if chaos was ever started.
 func (s *Session) ChaosEvents() (all []*event.Event) {
-	started := slices.ContainsFunc(s.CommandEvents(), func(e *event.Event) bool { return e.Command().Kind == opcode.Chaos })
-	if !started && s.Oldest() == 0 {
+	isStart := func(e *event.Event) bool { return e.Command().Kind == opcode.Chaos }
+	if !slices.ContainsFunc(s.CommandEvents(), isStart) && s.Oldest() == 0 {
 		return nil
 	}
 	for id := s.Oldest() + 1; id <= s.pos; id++ {

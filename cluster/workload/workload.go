@@ -57,8 +57,8 @@ func (w Workload) With(o Options) Workload {
 	return w
 }
 
-// Next returns the command line to execute now, or "", and the state and the time to wait until the next call. A negative
-// wait means that the workload has finished.
+// Next returns the command line to execute now, or "", and the state and the time to wait until the next call. A
+// negative wait means that the workload has finished.
 func (w Workload) Next(v *state.View) (line string, next Workload, wait clock.Time) {
 	wait = clock.Second / clock.Time(w.Rate)
 	if line, busy := w.cleanUp(v); line != "" || w.Stopping {
@@ -89,7 +89,8 @@ func (w Workload) lastCompaction(applied, current int64) int64 {
 	return max(applied, w.Compacted)
 }
 
-// cleanUp returns a command that ends a watch or a lock that w no longer wants, or "". busy reports whether any are left.
+// cleanUp returns a command that ends a watch or a lock that w no longer wants, or "". busy reports whether any are
+// left.
 func (w Workload) cleanUp(v *state.View) (line string, busy bool) {
 	for _, o := range v.Ops {
 		if !o.Caller.Generated || o.Caller.Tag == "" || o.Parent != 0 || w.wants(o) {

@@ -21,8 +21,8 @@ const (
 	numFaultTabs
 )
 
-// FaultMenu lists every fault that applies to a member, link, disk, clock, client or message, each with the command that
-// injects it. It also starts workloads and chaos, and removes active faults.
+// FaultMenu lists every fault that applies to a member, link, disk, clock, client or message, each with the command
+// that injects it. It also starts workloads and chaos, and removes active faults.
 type FaultMenu struct {
 	View    func() *state.View
 	Run     func(lines ...string) // executes commands as one action

@@ -86,8 +86,8 @@ func (p *Panel) drawHeading(r frame.Rect) {
 	toggle(p.ChaosKey, p.View.Chaos, p.text("monitor.start-chaos"))
 }
 
-// drawCharts draws the four charts, with one column per sample and the newest on the right. Each bar chart has the given
-// number of rows.
+// drawCharts draws the four charts, with one column per sample and the newest on the right. Each bar chart has the
+// given number of rows.
 func (p *Panel) drawCharts(r frame.Rect, rows int) {
 	c, a := &p.Theme.Colors, &p.View.Activity
 	legend, plot := r.SplitLeft(legendWidth)
