@@ -46,6 +46,7 @@ func (m *menu) choices() (all []dialog.Choice) {
 	add(a.look.t("menu.sandbox"), a.look.t("menu.sandbox-is"), m.starter(startSandbox))
 	add(a.look.t("menu.first-minute"), a.look.t("menu.first-minute-is"), m.starter(a.opt.Onboarding))
 	add(a.look.t("menu.questions"), a.look.t("menu.questions-are"), m.openDemos)
+	add(a.look.t("exercise.menu"), a.look.t("exercise.menu-note"), m.openExercises)
 	if a.opt.Presentations != nil {
 		add(a.look.t("menu.scenes"), a.look.t("menu.scenes-are"), m.openPresentations)
 	}

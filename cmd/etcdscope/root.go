@@ -73,7 +73,7 @@ func newRoot(a *app) *cobra.Command {
 	completeFlag(root, "lang", complete(locale.Tags()))
 	root.AddCommand(a.firstCommand(), a.playCommand(), a.lessonCommand(), a.demoCommand(), a.runCommand(),
 		a.openCommand(), a.recordCommand(), a.presentCommand(), a.handoutCommand(), a.checkCommand(), a.rulesCommand(),
-		a.findCommand(), a.dumpCommand())
+		a.findCommand(), a.dumpCommand(), a.exerciseCommand())
 	root.AddCommand(a.servingCommands()...)
 	root.SetHelpCommand(helpCommand(root))
 	return root

@@ -43,6 +43,7 @@ func menuBuiltins() []builtin {
 			name: "list", usage: "list", do: func(t *repl, _ string) { t.listLessons() },
 		},
 		{name: "lesson", usage: "lesson [ID]", do: (*repl).openLesson},
+		{name: "exercise", usage: "exercise [vote|append|leader]", do: (*repl).openExercises},
 		{name: "play", usage: "play", do: (*repl).sandbox},
 		{
 			name: "menu", usage: "menu", do: func(t *repl, _ string) { t.printError(t.leave()); t.menu() },

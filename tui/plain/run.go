@@ -16,6 +16,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
+	"etcdscope/lessons/exercise"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -31,6 +32,7 @@ type Options struct {
 	Twin         *twin.Twin       // twin of Session, or nil; Run closes it
 	Lesson       *lessons.Lesson  // lesson to start with, or nil
 	Step         string           // ID of the step at which Lesson starts; empty for the first
+	Drill        *exercise.Drill  // exercises to start with, or nil
 	Lang         i18n.Lang
 	Prompt       bool // whether to print a prompt, for interactive use
 	Progress     *lessons.Progress
@@ -49,6 +51,8 @@ type repl struct {
 	s           *session.Session // nil in the menu
 	owned       bool             // whether the repl must close s
 	lesson      *lessons.Player  // nil in free play
+	drill       *exercise.Drill  // nil unless exercises are in progress
+	drills      uint64           // number of drills started, so that each gets its own seed
 	detail      event.Level      // level of detail of the narration
 	selected    raft.ID          // default member for shortcuts; raft.None for the leader
 	met         bool             // whether the step's goal has been announced
@@ -89,6 +93,8 @@ func Run(o Options, in io.Reader, out io.Writer) (err error) {
 // begin opens the lesson, session or menu that the options select.
 func (t *repl) begin() {
 	switch {
+	case t.opt.Drill != nil:
+		t.startDrill(t.opt.Drill)
 	case t.opt.Lesson != nil:
 		t.startLesson(t.opt.Lesson, t.opt.Step)
 	case t.opt.Session != nil:
@@ -145,7 +151,7 @@ func (t *repl) line(line string) {
 	if strings.HasPrefix(line, "#") {
 		return
 	}
-	if t.lesson != nil && t.lessonLine(line) {
+	if t.drill != nil && t.drillLine(line) || t.lesson != nil && t.lessonLine(line) {
 		return
 	}
 	if name, ok := keys[line]; ok && t.s != nil {
