@@ -5,6 +5,7 @@ import (
 	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/client"
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
 )
@@ -78,6 +79,19 @@ func (c *Cluster) clientRequest(it *event.ScheduledEvent, e *event.Event) bool {
 		c.clients.HandleConnectionRefused(o, e)
 		return true
 	}
+	if e.Err = c.handshake(o.Caller); e.Err != "" {
+		c.clients.HandleFailedHandshake(o, e)
+		return true
+	}
 	it.Request = &o.Request
 	return m.Do(&it.Task, e)
+}
+
+// handshake returns the error of the caller's TLS handshake, or "". Only etcdctl command lines are checked: the other
+// simulated clients are configured correctly, and external clients have real connections.
+func (c *Cluster) handshake(a *api.Caller) string {
+	if a.WriteOut == "" && a.CACert == "" {
+		return ""
+	}
+	return c.config.Flags.ClientTLS.Handshake(config.TLS{CA: a.CACert, Cert: a.Cert, Key: a.KeyFile})
 }

@@ -31,6 +31,8 @@ type Caller struct {
 	Hex            bool    // whether to print keys and values in hexadecimal
 	Generated      bool    // whether a workload sends the request
 
+	CACert, Cert, KeyFile string // etcdctl's --cacert, --cert and --key
+
 	RPC           RPC    // gRPC call of an external client
 	Program       string // name of the external client's program; see CleanName
 	Token         string // auth token sent by the external client

@@ -24,6 +24,14 @@ const (
 	ErrConnReset                  = "connection reset by peer"
 )
 
+// Errors of a TLS connection. etcdctl detects the first two before it connects.
+const (
+	ErrTLSIncompletePair   = "KeyFile and CertFile must both be present"
+	ErrTLSWrongKey         = "tls: private key does not match public key"
+	ErrTLSUnknownAuthority = "x509: certificate signed by unknown authority"
+	ErrTLSCertRequired     = "remote error: tls: certificate required"
+)
+
 // ResourceExhaustedPrefix is the start of gRPC's error for a message that exceeds the sender's or receiver's size
 // limit.
 const ResourceExhaustedPrefix = "rpc error: code = ResourceExhausted desc = "

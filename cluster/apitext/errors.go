@@ -20,6 +20,8 @@ func EtcdctlError(o *api.Op) string {
 		return "watch is canceled by the server"
 	case apierr.IsTimeout(text), text == apierr.ErrConnRefused, text == apierr.ErrConnReset && !o.Mutates():
 		text = apierr.ErrDeadlineExceeded
+	case text == apierr.ErrTLSUnknownAuthority, text == apierr.ErrTLSCertRequired:
+		text = apierr.ErrDeadlineExceeded
 	case text == auth.ErrPermissionNotGiven.Error(): // clientv3 does not strip the gRPC prefix from this error
 		text = "rpc error: code = InvalidArgument desc = " + text
 	case text == apierr.ErrConnReset:

@@ -144,6 +144,11 @@ func (c *Clients) HandleConnectionRefused(o *api.Op, e *event.Event) {
 	c.respond(o.ID, o.Via, &api.Response{Err: apierr.ErrConnRefused}, e.ID)
 }
 
+// HandleFailedHandshake fails a request with e.Err, because no TLS connection could be established for it.
+func (c *Clients) HandleFailedHandshake(o *api.Op, e *event.Event) {
+	c.respond(o.ID, o.Via, &api.Response{Err: e.Err}, e.ID)
+}
+
 // respond schedules the delivery of a response to a client.
 func (c *Clients) respond(op api.OpID, from raft.ID, r *api.Response, by uint64) {
 	c.env.After(

@@ -191,8 +191,9 @@ func (s *Spec) flag(text string) (f *Flag, value string, hasValue bool) {
 	if i := slices.IndexFunc(s.Flags, named); i >= 0 {
 		return &s.Flags[i], value, hasValue
 	}
-	if i := slices.IndexFunc(externalFlags, named); i >= 0 {
-		return &externalFlags[i], value, hasValue
+	unlisted := s.unlistedFlags()
+	if i := slices.IndexFunc(unlisted, named); i >= 0 {
+		return &unlisted[i], value, hasValue
 	}
 	return nil, "", false
 }
@@ -207,7 +208,7 @@ func (s *Spec) flagNames() []string {
 
 // flagWords formats the non-default flags of c in the order in which s declares them.
 func (s *Spec) flagWords(c *command) (words []string) {
-	for _, f := range slices.Concat(s.Flags, externalFlags) {
+	for _, f := range slices.Concat(s.Flags, s.unlistedFlags()) {
 		if f.write == nil {
 			continue
 		}

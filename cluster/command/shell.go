@@ -18,8 +18,8 @@ const apiVersion = "ETCDCTL_API=3"
 // programs are the program names that may precede a command.
 var programs = []string{"etcdctl", "etcdutl"}
 
-// ignored lists the etcdctl and etcdutl flags that have no effect in the simulator. The map value reports whether the
-// flag takes an argument.
+// ignored lists the etcdctl and etcdutl flags that have no effect unless the command declares them. The map value
+// reports whether the flag takes an argument.
 var ignored = map[string]bool{
 	"--cacert": true, "--cert": true, "--key": true, "--dial-timeout": true, "--command-timeout": true,
 	"--keepalive-time": true, "--keepalive-timeout": true, "--insecure-transport": false,

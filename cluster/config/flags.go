@@ -37,6 +37,8 @@ type Flags struct {
 	// ElectionTimeout and HeartbeatInterval override the profile's timing. Read the effective values from Config.Timing.
 	ElectionTimeout   clock.Time `json:"electionTimeout,omitempty"`
 	HeartbeatInterval clock.Time `json:"heartbeatInterval,omitempty"`
+
+	ClientTLS TLS `json:"clientTLS,omitzero"`
 }
 
 // Default and permitted flag values.
@@ -105,6 +107,7 @@ var flagTable = [...]struct {
 		f.BcryptCost = n
 		return err == nil && n >= auth.MinCost && n <= auth.MaxCost
 	}},
+	{"cert-file", func(f *Flags, v string) bool { f.ClientTLS.Cert = v; return true }},
 	{"compaction-batch-limit", func(f *Flags, v string) bool {
 		n, err := strconv.Atoi(v)
 		f.CompactionBatchLimit = n
@@ -119,6 +122,7 @@ var flagTable = [...]struct {
 	{FlagElectionTimeout, func(f *Flags, v string) bool { return setMilliseconds(&f.ElectionTimeout, v) }},
 	{"feature-gates", setGates},
 	{FlagHeartbeatInterval, func(f *Flags, v string) bool { return setMilliseconds(&f.HeartbeatInterval, v) }},
+	{"key-file", func(f *Flags, v string) bool { f.ClientTLS.Key = v; return true }},
 	{"max-request-bytes", func(f *Flags, v string) bool {
 		n, err := strconv.Atoi(v)
 		f.MaxRequestBytes = n
@@ -148,6 +152,7 @@ var flagTable = [...]struct {
 		f.SnapshotCount = n
 		return err == nil && n >= 1
 	}},
+	{"trusted-ca-file", func(f *Flags, v string) bool { f.ClientTLS.CA = v; return true }},
 	{"wal-segment-bytes", func(f *Flags, v string) bool {
 		n, err := strconv.ParseInt(v, 10, 64)
 		f.WALSegmentBytes = n
