@@ -16,6 +16,7 @@ import (
 	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/locale"
+	"etcdscope/lessons/exercise"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
@@ -92,7 +93,7 @@ func (r *reader) fields(m *ast.MappingNode, above int, what i18n.String, known [
 
 var metaKeys = []string{
 	"id", "title", "kind", "form", "minutes", "needs", "lesson", "covers", "clients", "ports", "scene", "view",
-	"subtitle", "terms", "reading",
+	"subtitle", "terms", "reading", "exercises",
 }
 
 var (
@@ -123,6 +124,8 @@ func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 			l.Reading = r.reading(f, above)
 		case "kind":
 			l.Kind = r.oneOf(f, kinds)
+		case "exercises":
+			l.Exercises = exercise.Topic(r.oneOf(f, exercise.Topics()))
 		case "form":
 			l.ExerciseType = r.oneOf(f, forms)
 		case "minutes":

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"etcdscope/cluster/command/cue"
+	"etcdscope/lessons/exercise"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/raft"
@@ -38,6 +39,7 @@ type Lesson struct {
 	InPractice    i18n.String         // the equivalent command, flag or metric in a real etcd
 	Terms         []*glossary.Concept // terms that the lesson introduces
 	Reading       []Reference
+	Exercises     exercise.Topic // generated exercises that the last page offers, or ""
 	Steps         []Step
 	Review        []Question // questions for spaced repetition
 }

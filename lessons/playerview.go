@@ -2,6 +2,7 @@ package lessons
 
 import (
 	"etcdscope/cluster/command/cue"
+	"etcdscope/lessons/exercise"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/raft"
@@ -46,10 +47,11 @@ type PlayerView struct {
 	End                       i18n.String // see Lesson.End
 	InPractice                i18n.String // see Lesson.InPractice
 
-	NewScene bool // whether the step starts over with a new cluster
-	Subtitle i18n.String
-	Terms    []*glossary.Concept // see Lesson.Terms
-	Reading  []Reference
+	NewScene  bool // whether the step starts over with a new cluster
+	Subtitle  i18n.String
+	Terms     []*glossary.Concept // see Lesson.Terms
+	Reading   []Reference
+	Exercises exercise.Topic
 
 	Member     raft.ID         // see View.Member
 	Layers     []string        // see View.Layers
@@ -98,7 +100,8 @@ func (p *Player) View() PlayerView {
 	v := PlayerView{
 		ID: l.ID, Title: l.Title, Objective: l.Goal, Kind: l.Kind, Step: p.at + 1, Steps: len(l.Steps),
 		End: l.End, InPractice: l.InPractice, Subtitle: l.Subtitle, Terms: l.Terms, Reading: l.Reading,
-		Client: p.stage().scene.Client, Writes: p.stage().scene.Writes, Finished: p.at == len(l.Steps),
+		Exercises: l.Exercises,
+		Client:    p.stage().scene.Client, Writes: p.stage().scene.Writes, Finished: p.at == len(l.Steps),
 	}
 	v.QuietRules = p.quietRules()
 	look := p.look()

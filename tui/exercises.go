@@ -22,15 +22,11 @@ func (m *menu) openExercises() {
 	a := m.app
 	list := &dialog.List{Title: a.look.t("exercise.menu"), Live: a.atHome(), Reopen: m.openExercises}
 	for _, topic := range append([]string{""}, exercise.Topics()...) {
-		list.Choices = append(list.Choices, m.exerciseChoice(exercise.Topic(topic)))
+		list.Choices = append(list.Choices, dialog.Choice{
+			Name: a.look.t("exercise.topic." + cmp.Or(topic, "all")), Do: func() { m.startDrill(exercise.Topic(topic)) },
+		})
 	}
 	a.dialogs.Open(list)
-}
-
-// exerciseChoice returns the list item that starts a drill on the topic.
-func (m *menu) exerciseChoice(topic exercise.Topic) dialog.Choice {
-	name := m.app.look.t("exercise.topic." + cmp.Or(string(topic), "all"))
-	return dialog.Choice{Name: name, Do: func() { m.startDrill(topic) }}
 }
 
 // startDrill opens a drill with a new seed.

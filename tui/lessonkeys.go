@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"etcdscope/lessons"
+	"etcdscope/tui/lessonpage"
 	"etcdscope/tui/view"
 )
 
@@ -31,6 +32,10 @@ func (l *lessonMode) bindings() []binding {
 // interceptKey also consumes the answer keys a to d, so that they do not trigger their global bindings.
 func (l *lessonMode) interceptKey(key string) bool {
 	a := l.app
+	if v := l.player.View(); key == lessonpage.ExercisesKey && v.Finished && v.Exercises != "" {
+		a.menu.startDrill(v.Exercises)
+		return true
+	}
 	repeated := key == l.answered && len(l.player.View().Choices) == 0
 	l.answered = ""
 	if repeated {

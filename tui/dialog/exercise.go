@@ -78,14 +78,15 @@ func exerciseFeedback(s *Screen, p *exercise.Page) []screentext.Line {
 	}
 }
 
-// Draw implements Dialog. It covers the cluster, which has nothing to do with the exercise.
-func (x *Exercise) Draw(s *Screen, r frame.Rect) {
+// Draw implements Dialog. It covers the cluster and its banner, which have nothing to do with the exercise.
+func (x *Exercise) Draw(s *Screen, _ frame.Rect) {
 	p := x.Drill.Page(s.Lang)
+	r := s.Bounds()
 	s.Clear(r, s.Theme.Text)
 	s.Region(Region, r)
 	rest, foot := s.Box(r, exerciseWidth, exerciseHeight, p.Title).Inset(1, 0).SplitBottom(1)
 	gap := 0
-	if rest.H >= exerciseHeight-3 || len(p.Blocks) < 3 {
+	if rest.H >= exerciseHeight-4 {
 		gap = 1
 	}
 	for i := range p.Blocks {

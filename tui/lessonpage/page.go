@@ -223,6 +223,9 @@ func (n *Page) sentence(answer, reason string) string {
 	return answer + n.text("lesson-page.behind-word") + reason
 }
 
+// ExercisesKey starts the exercises that the last page of a lesson offers.
+const ExercisesKey = "x"
+
 // end adds the lesson's summary, terms and references, and the keys to continue.
 func (n *Page) end(v *lessons.PlayerView) {
 	n.add(rankEssential, screentext.Plain, v.End.In(n.Lang))
@@ -239,6 +242,9 @@ func (n *Page) end(v *lessons.PlayerView) {
 			lines = append(lines, "· "+r.Title.In(n.Lang))
 		}
 		n.add(rankText, screentext.Faint, strings.Join(lines, "\n"))
+	}
+	if v.Exercises != "" {
+		n.key(rankEssential, screentext.Strong, ExercisesKey, n.text("exercise.practice"))
 	}
 	if n.NextTitle != "" {
 		n.key(rankEssential, screentext.Strong, "enter", n.NextTitle)

@@ -121,6 +121,9 @@ func (t *repl) printEnd(v *lessons.PlayerView) {
 	for _, r := range v.Reading {
 		t.print("  " + r.Title.In(t.lang()) + ", " + r.URL)
 	}
+	if v.Exercises != "" {
+		t.say("exercise.plain-practice", "topic", string(v.Exercises))
+	}
 }
 
 // printHighlights names what the step highlights, and the view that describes it.

@@ -38,6 +38,7 @@ const (
 	PartBuffer    Part = "buffer"
 	PartBolt      Part = "bbolt"
 	PartSnap      Part = "snap"
+	PartFileSize  Part = "filesize"
 )
 
 // Parts returns all parts.
@@ -46,7 +47,7 @@ func Parts() []Part {
 		PartMember, PartTerm, PartTimer, PartCommit, PartLog, PartEntry, PartProgress, PartWAL, PartRecord, PartStore,
 		PartPanel, PartFaults, PartMessage, PartClient, PartKey, PartRevision, PartWatcher, PartLease, PartLock,
 		PartAPI, PartRaft, PartPageCache, PartApply, PartLessor, PartWatchers, PartTreeIndex, PartBuffer, PartBolt,
-		PartSnap,
+		PartSnap, PartFileSize,
 	}
 }
 

@@ -2,7 +2,9 @@ package cluster
 
 import (
 	"slices"
+	"strconv"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
@@ -111,12 +113,25 @@ func (t *table) window(width int) []logColumn {
 		first = min(first, before(t.logs.diverges, 1))
 	}
 	columns := t.fitColumns(first, last, width)
-	if s := &t.in.Selection; s.Kind == view.Entry && len(columns) > 0 && s.Index < columns[0].index && s.Index > 0 {
-		last = min(last, s.Index+raft.Index(len(columns))/2)
-		columns = t.fitColumns(min(s.Index, before(last, least-1)), last, width)
-		if len(columns) == 0 || columns[0].index > s.Index {
-			return t.fitColumns(s.Index, s.Index, width)
+	if at := t.anchor(); len(columns) > 0 && at < columns[0].index && at > 0 {
+		last = min(last, at+raft.Index(len(columns))/2)
+		columns = t.fitColumns(min(at, before(last, least-1)), last, width)
+		if len(columns) == 0 || columns[0].index > at {
+			return t.fitColumns(at, at, width)
 		}
 	}
 	return columns
+}
+
+// anchor returns the index that must be visible: that of the selected entry or the first highlighted one, or 0.
+func (t *table) anchor() raft.Index {
+	if s := &t.in.Selection; s.Kind == view.Entry {
+		return s.Index
+	}
+	for _, h := range t.in.Highlights {
+		if i, err := strconv.ParseUint(h.Value, 10, 64); err == nil && h.Part == cue.PartEntry {
+			return raft.Index(i)
+		}
+	}
+	return 0
 }

@@ -11,9 +11,11 @@ const minWidth = 30
 // middleBoxes lists the boxes between the diagram's left and right columns. Narrow layouts omit these boxes.
 var middleBoxes = [...]part{boxApply, boxLessor, boxSnap}
 
-// layout holds the positions of the diagram's parts. It depends only on the view's size, so parts do not move when the
-// member's state changes. A part that does not fit has an empty rectangle.
+// layout holds the positions of the diagram's parts. It depends only on the view's size and on a lesson's subjects, so
+// parts do not move when the member's state changes. A part that does not fit has an empty rectangle.
 type layout struct {
+	subjects subjects
+
 	bounds  frame.Rect
 	header  frame.Rect
 	strip   frame.Rect // one-row step summary, used if neither the list nor the header can show the steps
@@ -72,8 +74,8 @@ func bands(width, height int) (h heights, flat bool) {
 	return h, flat
 }
 
-func newLayout(r frame.Rect) layout {
-	l := layout{bounds: r, lane: -1, gapX: 3}
+func newLayout(r frame.Rect, s subjects) layout {
+	l := layout{subjects: s, bounds: r, lane: -1, gapX: 3}
 	mid := 0
 	switch {
 	case r.W >= 160:
@@ -92,6 +94,9 @@ func newLayout(r frame.Rect) layout {
 	rest := max(0, r.W-l.left-between)
 	right := max(rest*2/5, min(rest/2, 17))
 	h, flat := bands(r.W, r.H)
+	if s.disk && !flat {
+		h.favorDisk()
+	}
 	l.flat, l.gapY = flat, h.gap
 	l.header, l.strip = frame.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, frame.Rect{X: r.X, Y: r.Y + 1, W: r.W, H: h.strip}
 	y := r.Y + 1 + h.strip
@@ -112,6 +117,8 @@ func newLayout(r frame.Rect) layout {
 	l.caption = frame.Rect{X: r.X, Y: y, W: r.W, H: h.caption}
 	if mid > 0 {
 		l.placeMiddle(mid)
+	} else if s.lessor {
+		l.boxes[boxLessor] = l.boxes[boxWatch]
 	}
 	if top := l.boxes[boxRaft].Bottom(); l.left >= 20 && r.Bottom()-top >= listRows {
 		top = min(top+l.gapY-1, r.Bottom()-listRows)

@@ -70,8 +70,8 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 		v.drawAuth(f, r, in, m)
 		return
 	}
-	if v.layout.bounds != r {
-		v.layout = newLayout(r)
+	if s := subjectsOf(in); v.layout.bounds != r || v.layout.subjects != s {
+		v.layout = newLayout(r, s)
 	}
 	f.PushClip(r)
 	defer f.PopClip()
@@ -132,7 +132,7 @@ func (p *painter) drawBoxes() {
 		if p.boxes[b.part].Y > p.divider || b.part == boxCache && p.m.DownReason != state.DownPowerOff {
 			p.c = colors
 		}
-		if p.in.Shows(b.part.layer()) {
+		if p.in.Shows(b.part.layer()) && (b.part != boxWatch || !p.lessorReplacesWatchers()) {
 			b.draw(p)
 			p.addAreas(b.part)
 		}

@@ -111,7 +111,9 @@ func (p *painter) drawVerticals() {
 	}
 	p.drawDivider()
 	between(pipePropose, in.T("view.member.step.propose"), boxAPI, boxRaft, false)
-	between(pipeNotify, in.T("view.member.step.notify"), boxWatch, boxIndex, true)
+	if !p.lessorReplacesWatchers() {
+		between(pipeNotify, in.T("view.member.step.notify"), boxWatch, boxIndex, true)
+	}
 	between(pipeBuffer, "", boxIndex, boxBuffer, false)
 	between(pipeBatch, in.T("view.member.step.batch"), boxBuffer, boxBolt, false)
 	if s := p.route.statusAt(pipeLoad); s != unused {
@@ -200,7 +202,7 @@ func (p *painter) drawResult() {
 	if y < apply.Y-1 && !p.unlit(pipeResult) {
 		p.pipeLabel(pipeResult, p.in.T("view.member.result"), p.boxes[boxAPI].Right(), x, apply.Y-1)
 	}
-	if lessor := p.boxes[boxLessor]; lessor.Y > apply.Bottom() && lessor.H >= 2 && !p.unlit(pipeLease) {
+	if lessor := p.boxes[boxLessor]; !apply.Empty() && lessor.Y > apply.Bottom() && lessor.H >= 2 && !p.unlit(pipeLease) {
 		p.pipe(pipeLease, p.route.statusAt(pipeLease), '▼', point{x + 2, apply.Bottom()})
 		p.pipeLabel(pipeLease, "", apply.X-p.gapX, x+2, apply.Bottom())
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster/apitext"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
 	"etcdscope/tui/frame"
@@ -159,6 +160,9 @@ func (p *painter) consistentRow() int { return p.inside(boxBolt).Bottom() - 1 }
 func (p *painter) drawBolt() {
 	db, inside := &p.m.DB, p.inside(boxBolt)
 	extra := min(max(inside.H-1, 0), 1) + min(inside.H/5, 1)
+	if p.subjects.fileSize && inside.H >= 2 {
+		extra = 2
+	}
 	var rows []mvcc.Row
 	if store := storeOf(p.m); store != nil && db.Rows > 0 {
 		rows = p.storedRows(store, inside.H-extra)
@@ -168,6 +172,10 @@ func (p *painter) drawBolt() {
 		p.drawRow(r, i, boxBolt, &rows[i])
 	}
 	if db.Size == 0 {
+		return
+	}
+	if p.subjects.fileSize && extra > 0 {
+		p.drawLargeFileSize(r)
 		return
 	}
 	if extra > 0 {
@@ -197,6 +205,18 @@ func (p *painter) storedRows(store *mvcc.View, n int) []mvcc.Row {
 		end--
 	}
 	return rows[max(0, end-n):end]
+}
+
+// drawLargeFileSize gives the file's size and the part of it that is in use a row each, at the bottom of r.
+func (p *painter) drawLargeFileSize(r frame.Rect) {
+	_, rows := r.SplitBottom(2)
+	p.field(p.row(rows, 0), p.in.T("view.member.file-size"), p.c.Strong, apitext.Bytes(p.m.DB.Size))
+	if p.m.Defrag.Total > 0 {
+		p.drawFileSize(p.row(rows, 1))
+	} else {
+		p.field(p.row(rows, 1), p.in.T("view.member.in-use"), p.c.Strong, apitext.Bytes(p.m.DB.SizeInUse))
+	}
+	p.in.AddArea(rows, cue.PartFileSize, p.m.ID)
 }
 
 func (p *painter) drawFileSize(w *rowWriter) {
