@@ -91,6 +91,9 @@ func (c *composer) deviation(width int) string {
 		s = c.clock.player.Session()
 	}
 	d := explain.DeviationFromEtcd(s.View())
+	if s.View().Chaos != "" { // the warning would come and go with the faults, and move the views each time
+		d.ShortTimeout = false
+	}
 	if c.hasTwin() {
 		left, right := c.session.View().Config, c.twinRun.Right().View().Config
 		d.DisabledRules = slices.DeleteFunc(d.DisabledRules,
