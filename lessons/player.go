@@ -350,9 +350,20 @@ func (p *Player) Run(c *command.Call) (reply.Result, error) {
 	if err := p.mayRun(c); err != nil {
 		return reply.Result{}, err
 	}
-	s := p.Session()
-	out, err := s.Run(c)
+	out, err := runTyped(p.Session(), c)
 	return out, errors.Join(err, p.Check()) // a failed command may still have advanced the simulation
+}
+
+// runTyped runs a learner's command. Snapshot files stay private, because the lesson dictates their paths.
+func runTyped(s *session.Session, c *command.Call) (out reply.Result, err error) {
+	if c.Command == nil || command.SnapshotSaveOf(c.Command) == nil && command.RestoreOf(c.Command) == nil {
+		return s.Run(c)
+	}
+	err = s.RunScripted(func() (err error) {
+		out, err = s.Run(c)
+		return err
+	})
+	return out, err
 }
 
 // mayRun returns an error if the command is not permitted in the current step.
