@@ -95,12 +95,33 @@ func (s *evalContext) truncated() (any, error) {
 		}
 	}
 	for _, m := range s.view.Members {
-		// The member that truncated its log in memory has not overwritten its WAL yet.
 		held, ok := m.Raft.Entry(first.Index)
 		inLog := ok && held.Term == first.Term && m.Raft.DurableIndex >= first.Index
-		if (inLog || m.ID == e.Member) && m.Disk.Durable >= first.Index {
+		if inLog && m.Disk.Durable >= first.Index || m.ID == e.Member && s.durableBefore(e) >= first.Index {
 			t.Replicas++
 		}
 	}
 	return t, nil
+}
+
+// durableBefore returns the last index that e's member had persisted before e. The view cannot tell, because a
+// truncation lowers the durable index at once.
+func (s *evalContext) durableBefore(e *event.Event) raft.Index {
+	durableAt, durable := s.lastTrace(e, raft.TraceDurable)
+	if truncatedAt, kept := s.lastTrace(e, raft.TraceTruncated); truncatedAt > durableAt {
+		return min(durable, kept)
+	}
+	return durable
+}
+
+// lastTrace returns the ID of the last event before e in which e's member recorded the given kind of trace event, and
+// the index that it recorded. It returns zeros if there is none.
+func (s *evalContext) lastTrace(e *event.Event, kind raft.TraceKind) (uint64, raft.Index) {
+	for _, earlier := range slices.Backward(s.env.EventsNamed(kind.String())) {
+		i := slices.IndexFunc(earlier.Trace, func(t raft.TraceEvent) bool { return t.Kind == kind })
+		if earlier.ID < e.ID && earlier.Member == e.Member && i >= 0 {
+			return earlier.ID, earlier.Trace[i].Index
+		}
+	}
+	return 0, 0
 }

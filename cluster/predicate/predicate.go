@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/state"
+	"etcdscope/raft"
 )
 
 // MaxSourceLen is the maximum length of a predicate's source in bytes.
@@ -58,6 +60,9 @@ func Compile(source string, table Commands) (*Predicate, *errdefs.CommandError) 
 		return nil, r.err
 	}
 	events := append(r.eventNames, event.UserCommand.String()) // for asked
+	if strings.Contains(source, "truncated") {
+		events = append(events, raft.TraceDurable.String(), raft.TraceTruncated.String())
+	}
 	return &Predicate{Source: source, Events: events, formula: f, commands: table}, nil
 }
 
