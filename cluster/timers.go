@@ -87,3 +87,12 @@ func (c *Cluster) timers(only []raft.ID) (ms []*server.Server, least int) {
 	}
 	return ms, least
 }
+
+// Reseed changes all future latencies, message losses, election timeouts and torn writes, as another seed would. The
+// state of the cluster and its ID stay as they are.
+func (c *Cluster) Reseed(salt uint64) {
+	c.net.Reseed(c.config.Seed ^ salt)
+	for _, m := range c.members {
+		m.Reseed(salt)
+	}
+}

@@ -100,14 +100,14 @@ func commitConditions(l i18n.Lang, v *state.View, entry *raft.Entry) (conditions
 // markWidth is the width of the column for check marks, including the space after it.
 const markWidth = 4
 
-// drawEvidence draws the box of an explanation: an optional reason, followed by the facts that support it.
-func drawEvidence(f *frame.Frame, r frame.Rect, in *view.Input, reason string, lines []i18n.EvidenceLine) {
+// drawEvidence draws the box of an explanation: its conclusions, followed by the facts that support them.
+func drawEvidence(f *frame.Frame, r frame.Rect, in *view.Input, conclusions []string, lines []i18n.EvidenceLine) {
 	colors := in.Colors()
 	r = in.DrawBox(f, r, in.T("screen.why"), colors.Motion).Inset(1, 0)
 	f.PushClip(r)
 	defer f.PopClip()
-	if reason != "" {
-		_, r = r.SplitTop(f.TextWrap(r, colors.Strong, reason) + 1)
+	for _, text := range conclusions {
+		_, r = r.SplitTop(f.TextWrap(r, colors.Strong, text) + 1)
 	}
 	nameWidth, gap := 0, min(1, max(0, r.H/max(1, len(lines))-2))
 	if slices.ContainsFunc(lines, func(l i18n.EvidenceLine) bool { return l.Name != "" }) {

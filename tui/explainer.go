@@ -24,10 +24,13 @@ type explainer struct {
 	responses *responses
 	keys      *keyMap
 
+	advice triedAdvice
+
 	forwardKey func(key string) // processes a key that closed an explanation
 }
 
 func (x *explainer) decorate(in *screen.Input) {
+	in.Advise = x.advise
 	if e := x.explanation(); e != nil && !e.right {
 		e.decorate(in)
 	}
@@ -45,20 +48,27 @@ func (x *explainer) why() {
 	}
 	if stall := x.listeners.Stalled(); stall != nil {
 		if e := x.openAt(stall.Event); e != nil {
+			e.explain(e.instant, stall.Situation(&e.instant))
 			e.stall, e.why.Cause = stall, stall.Event
+			e.inquire()
 			return
 		}
 	}
 	in := x.composer.input()
 	x.display.main.Update(in)
 	instant, subject := in.Instant, in.Situation
-	if id := x.pastEvent(&instant, &subject); id != 0 && x.openAt(id) != nil {
-		return
+	if id := x.pastEvent(&instant, &subject); id != 0 {
+		if e := x.openAt(id); e != nil {
+			e.inquire()
+			return
+		}
 	}
 	e, selected := &explanation{}, x.display.selection
 	switch flight := x.display.message(); {
 	case flight != nil:
 		subject, e.checklist = explain.MessageSituation(instant.View, flight.Message), voteChecklist(instant.View, flight)
+	case selected.Kind == view.Request && x.display.selectedRequest() != nil:
+		subject = explain.RequestSituation(&instant, x.display.selectedRequest())
 	case selected.Kind == view.Entry:
 		e.checklist = commitChecklist(instant.View, selected.Member, selected.Index)
 	case selected.Member != raft.None && subject.Event == 0 && (!x.opt.Buttons || subject.Kind == explain.Leading):
@@ -105,6 +115,7 @@ func (x *explainer) open(e *explanation, at explain.Instant, subject explain.Sit
 	e.explainer = x
 	e.explain(at, subject)
 	x.dialogs.Open(e)
+	e.inquire()
 }
 
 // openAt opens and returns an explanation of the past event with the given ID. It returns nil on failure.

@@ -10,6 +10,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
+	"etcdscope/lessons/i18n/whytext"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/screen"
@@ -25,6 +26,7 @@ type explanation struct {
 	*explainer
 	instant explain.Instant // the point in time that is explained
 	why     explain.Explanation
+	inquiry *inquiry // the replays that test the explanation, or nil if its subject is not a symptom
 	causes  []uint64 // causal chain of the explained event, in ascending order
 
 	rewound   bool           // whether the subject is not the banner's situation, so the text must introduce it
@@ -47,6 +49,7 @@ func (e *explanation) explain(at explain.Instant, subject explain.Situation) {
 	e.instant = at
 	e.why = explain.Explain(&e.instant, &subject)
 	e.causes = causalChain(e.run(), e.event())
+	e.endInquiry()
 }
 
 // event returns the ID of the event whose causal chain is highlighted.
@@ -60,20 +63,17 @@ func (e *explanation) event() uint64 {
 // followCause moves the explanation from its current subject to the cause of that subject. To show the earlier state it
 // rewinds a clone of the session; the session itself is unchanged.
 func (e *explanation) followCause() error {
-	if e.why.Cause == 0 {
+	s, next := e.run(), e.next()
+	if next == 0 {
 		return nil
-	}
-	s := e.run()
-	if e.stall != nil {
-		e.why.Cause = e.stall.Cause(&e.instant, s)
 	}
 	clone, err := s.Clone()
 	if err != nil {
 		return err
 	}
-	if err = clone.Seek(e.why.Cause); err == nil {
+	if err = clone.Seek(next); err == nil {
 		v := clone.View()
-		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true, Change: e.why.CauseChange}
+		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true}
 		e.explain(at, explain.SituationAfterEvent(&at))
 		e.rewound, e.stall, e.checklist = true, nil, nil
 	}
@@ -93,14 +93,23 @@ func (e *explanation) Key(stack *dialog.Stack, key string) bool {
 	case "L", "g":
 		return false
 	case "w":
-		e.notices.report(e.followCause())
+		e.goDeeper()
 		return true
+	case "esc":
+		if e.searching() && e.inquiry.begun { // an esc that was typed ahead is meant to close
+			e.background.cancel()
+			return true
+		}
 	case "tab", "shift+tab":
 		e.keys.press(e.keys.find(key), key)
 		return true
 	}
+	twin := e.twinCommand()
+	e.endInquiry()
 	stack.Close()
 	switch {
+	case key == "t" && twin != "":
+		e.exec.run(twin)
 	case key == "esc", key == "enter":
 	case key == "space":
 		e.clock.running = true
@@ -124,7 +133,11 @@ func (e *explanation) write() *api.Op {
 	if e.why.Situation.Value.IsZero() || !e.isFocused() {
 		return nil
 	}
-	for _, op := range slices.Backward(e.run().View().Writes()) {
+	v := e.run().View()
+	if op := explain.RequestOf(v, &e.why.Situation); op != nil && op.IsWrite() {
+		return op
+	}
+	for _, op := range slices.Backward(v.Writes()) {
 		if explain.ValueOf(op) == e.why.Situation.Value {
 			return op
 		}
@@ -145,7 +158,13 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 		verdict, lines := e.checklist(l)
 		return i18n.Narration{Headline: i18n.Text("screen.why").In(l), Reason: verdict}, lines
 	case !e.opt.SimpleWording || !e.inFreePlay():
-		return names.Explain(l, &e.why)
+		text, lines := names.Explain(l, &e.why)
+		if m := &e.why.Situation; m.Kind == explain.InvariantViolated && m.Event < e.instant.Pos {
+			if then := e.run().Event(m.Event); then != nil { // the view shows a later state
+				text.Text = whytext.At(l, then.At) + text.Text
+			}
+		}
+		return text, lines
 	}
 	text, lines := names.ExplainSimply(l, &e.why)
 	pos := e.session.Pos()
@@ -165,17 +184,20 @@ func (e *explanation) decorate(in *screen.Input) {
 	}
 	in.Instant, in.Causes = e.instant, e.causes
 	in.Cue, in.Side = &screen.Cue{Narration: text, Situation: &e.why.Situation, Neutral: true}, nil
-	if len(lines) > 0 || e.rewound {
+	if paragraphs := e.paragraphs(in.Lang, reason); len(lines) > 0 || len(paragraphs) > 0 || e.rewound {
 		in.NoHints = true
-		in.Side = func(f *frame.Frame, r frame.Rect) { drawEvidence(f, r, &in.Input, reason, lines) }
+		in.Side = func(f *frame.Frame, r frame.Rect) { drawEvidence(f, r, &in.Input, paragraphs, lines) }
 	}
 }
 
 // ScreenText implements dialog.Dialog. It returns the evidence; the reason is in the banner.
 func (e *explanation) ScreenText(_ *dialog.Stack, s *dialog.Screen) (p screentext.Page) {
 	text, lines := e.narrate(s.Lang)
-	if e.rewound {
-		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Strong, Text: text.Reason})
+	if !e.rewound {
+		text.Reason = ""
+	}
+	for _, paragraph := range e.paragraphs(s.Lang, text.Reason) {
+		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Strong, Text: frame.Safe(paragraph)})
 	}
 	for _, l := range lines {
 		line := screentext.Line{Text: strings.TrimPrefix(l.Name+": "+l.Text, ": ")}
@@ -197,7 +219,10 @@ func (e *explanation) ScreenText(_ *dialog.Stack, s *dialog.Screen) (p screentex
 func (e *explanation) offers() (offers []screentext.KeyHint) {
 	look := &e.look
 	add := func(key, text string) { offers = append(offers, screentext.KeyHint{Key: key, Label: key, Text: text}) }
-	if e.why.Cause != 0 {
+	if e.twinCommand() != "" {
+		add("t", look.t("finding.twin"))
+	}
+	if e.next() != 0 {
 		add("w", look.t("screen.why-that"))
 	} else if e.write() != nil {
 		add("f", look.t("screen.follow-write"))
@@ -209,6 +234,10 @@ func (e *explanation) offers() (offers []screentext.KeyHint) {
 		add("W", look.t("screen.causal-chain"))
 	}
 	add("g", look.t("screen.glossary"))
-	add("esc", look.t("screen.back-to-now"))
+	if e.searching() {
+		add("esc", look.t("finding.stop"))
+	} else {
+		add("esc", look.t("screen.back-to-now"))
+	}
 	return offers
 }

@@ -138,7 +138,7 @@ func TestWhyGoesBackAndReturns(t *testing.T) {
 	}
 	s.press("w")
 	shows("log is behind")
-	s.press("w")
+	s.press("w").m.background.finish()
 	shows("a command killed")
 	s.press("w")
 	shows("root cause")

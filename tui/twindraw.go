@@ -67,9 +67,7 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 // drawName draws the title above one of the two runs. The title states how that run differs from the other and may be
 // followed by a headline.
 func (t *twinController) drawName(r frame.Rect, side int, focused bool, headline string) {
-	d := t.twinRun.Difference()
-	names := i18n.RunLabels(t.look.lang, d.Change, d.CommandSummary(), t.session.View().Config,
-		t.twinRun.Right().View().Config)
+	names := t.twinRun.Labels(t.look.lang)
 	hue, text := t.look.theme.Colors.Neutral, names[side]
 	if t.violated()[side] {
 		hue, text = t.look.theme.Colors.Fault, string(t.look.theme.Glyph.No)+" "+text

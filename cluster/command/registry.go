@@ -132,7 +132,8 @@ var sessionSpecs = []*Spec{
 		Name: "share", Usage: "share", Example: "share", parse: action(Share),
 	},
 	{
-		Name: "twin", Usage: "twin rule NAME on|off | twin nodes N | twin seed N | twin COMMAND | twin off",
+		Name:    "twin",
+		Usage:   "twin rule NAME on|off | twin nodes N | twin seed N | twin without @EVENT... | twin COMMAND | twin off",
 		Example: "twin rule fsync off", parse: parseTwin, slots: twinSlots, rawArgs: true,
 	},
 }

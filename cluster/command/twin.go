@@ -2,6 +2,8 @@ package command
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
@@ -11,11 +13,15 @@ import (
 )
 
 // Difference is what distinguishes a twin run (a second simulation that runs alongside for comparison) from the
-// original run: either one configuration change, or one command that only the twin executes.
+// original run: one configuration change, one command that only the twin executes, or past commands that it omits.
 type Difference struct {
 	config.Change
-	Command *control.Command // nil for a configuration change
+	Command *control.Command // command that only the twin executes, or nil
+	Without []uint64         // event IDs of the commands that the twin omits
 }
+
+// without is the word that precedes the omitted commands in the arguments of twin.
+const without = "without"
 
 // words formats d as the arguments of the twin command.
 func (d *Difference) words() []string {
@@ -24,6 +30,12 @@ func (d *Difference) words() []string {
 		return nil
 	case d.Command != nil:
 		return []string{d.Command.Text}
+	case len(d.Without) > 0:
+		words := []string{without}
+		for _, id := range d.Without {
+			words = append(words, "@"+strconv.FormatUint(id, 10))
+		}
+		return words
 	case d.HasName():
 		return []string{d.Kind, d.Name, d.Value}
 	}
@@ -43,6 +55,8 @@ func parseTwin(p *lineParser) *Call {
 	case w.Text == "off":
 		p.split()
 		return &Call{Action: Twin, Name: w.Text}
+	case w.Text == without:
+		return p.twinWithout()
 	case !slices.Contains(config.ChangeKinds(), w.Text):
 		*p.lex = before
 		return p.twinCommand(w)
@@ -58,6 +72,21 @@ func parseTwin(p *lineParser) *Call {
 		p.validateChange(x, name, value)
 	}
 	return &Call{Action: Twin, Difference: &Difference{Change: x}}
+}
+
+// twinWithout parses the events of the commands that the twin omits.
+func (p *lineParser) twinWithout() *Call {
+	p.split()
+	d := &Difference{}
+	for first := true; first || p.more(); first = false {
+		w := p.take()
+		number, ok := strings.CutPrefix(w.Text, "@")
+		if !ok {
+			p.invalid(w, "twin without @EVENT...")
+		}
+		d.Without = append(d.Without, uint64(p.numberIn(w, number, 1, maxEvent)))
+	}
+	return &Call{Action: Twin, Difference: d}
 }
 
 // validateChange records an error if x is invalid regardless of the current configuration.
@@ -97,7 +126,7 @@ func (p *lineParser) twinCommand(first shellwords.Word) *Call {
 }
 
 // twinSlots completes the arguments of twin.
-var twinSlots = []slot{oneOf(append(config.ChangeKinds(), "off")...), (*completion).changed, onOrOff}
+var twinSlots = []slot{oneOf(append(config.ChangeKinds(), without, "off")...), (*completion).changed, onOrOff}
 
 // changed completes the second argument of twin.
 func (c *completion) changed() []string {

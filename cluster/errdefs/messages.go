@@ -111,6 +111,7 @@ var messages = map[Reason]string{
 	MarkTrimmed:       "{text} is older than the {n} events that are retained",
 	NoTwin:            "no twin is running",
 	TwinIdentical:     "{text} would make the twin identical to this run",
+	NotACommand:       "event @{n} is not a command of this run",
 	TwinTooLong:       "the run is too long to start a twin",
 	FutureEvent:       "event {n} has not happened; the last event is {of}",
 	NoMarks:           "no mark has been set",

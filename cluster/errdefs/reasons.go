@@ -127,6 +127,7 @@ const (
 	MarkTrimmed       Reason = "mark-trimmed"
 	NoTwin            Reason = "no-twin"
 	TwinIdentical     Reason = "twin-identical"
+	NotACommand       Reason = "not-a-command"
 	TwinTooLong       Reason = "twin-too-long"
 	FutureEvent       Reason = "future-event"
 	NoMarks           Reason = "no-marks"

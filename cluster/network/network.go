@@ -50,6 +50,9 @@ func (x *Network) Resize(n int) {
 	*x = *next
 }
 
+// Reseed replaces the seed from which future latencies and losses are drawn.
+func (x *Network) Reseed(seed uint64) { x.seed = seed }
+
 // Clone returns an independent copy.
 func (x *Network) Clone() *Network {
 	c := *x

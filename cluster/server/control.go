@@ -46,7 +46,7 @@ func (s *Server) SetFlags(cfg *config.Config, cause uint64) {
 
 // adoptTiming makes a running member follow a new election timeout or heartbeat interval.
 func (s *Server) adoptTiming() {
-	s.raft.node.SetTiming(raftConfig(s.id, s.config))
+	s.raft.node.SetTiming(s.raftConfig())
 	s.state.lessor.SetMinTTL(minLeaseTTL(&s.config.Timing))
 	if !s.paused && !s.checker.initial {
 		s.raft.scheduleTick()
@@ -105,3 +105,12 @@ func (s *Server) FlushWatches(e *event.Event) {
 // NotifyRemoved tells a peer that it has been removed from the cluster, which makes it stop. etcd does so by responding
 // with 410 Gone.
 func (s *Server) NotifyRemoved(id raft.ID, cause uint64) { s.members.notifyRemoved(id, cause) }
+
+// Reseed makes the member draw different election timeouts and torn writes from now on, including the timeout that is
+// running.
+func (s *Server) Reseed(salt uint64) {
+	if s.salt = salt; s.up {
+		s.raft.node.SetTiming(s.raftConfig())
+		s.dirty = true
+	}
+}

@@ -32,7 +32,7 @@ func newFollower(f *fixture) (*raftNode, *readyRecorder) {
 	t.inject(f.env, nil)
 	r.inject(f.env, t, openStorage(f), handler)
 	conf := f.dir.initialConfState()
-	node, err := raft.New(raftConfig(1, f.env.config), raft.Persisted{Snapshot: raft.SnapshotMeta{Conf: conf}})
+	node, err := raft.New(f.env.raftConfig(), raft.Persisted{Snapshot: raft.SnapshotMeta{Conf: conf}})
 	must(f.t, err)
 	r.node = node
 	deliver(r, raft.Message{Type: raft.MsgApp, Entries: []raft.Entry{{Term: 1, Index: 1}}, Commit: 1})

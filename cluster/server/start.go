@@ -145,7 +145,7 @@ func (s *Server) newRaftNode(log *wal.Recovered) (*raft.Node, error) {
 	}
 	var node *raft.Node
 	if err == nil {
-		node, err = raft.New(raftConfig(s.id, s.config), persisted)
+		node, err = raft.New(s.raftConfig(), persisted)
 	}
 	if err == nil {
 		return node, nil
@@ -157,10 +157,11 @@ func (s *Server) newRaftNode(log *wal.Recovered) (*raft.Node, error) {
 	return nil, err
 }
 
-func raftConfig(id raft.ID, cfg *config.Config) raft.Config {
-	t, seed := cfg.Timing, cfg.Seed
+func (v *env) raftConfig() raft.Config {
+	cfg := v.config
+	t, seed := cfg.Timing, cfg.Seed^v.salt
 	return raft.Config{
-		ID: id, ElectionTick: t.ElectionMin, HeartbeatTick: t.Heartbeat,
+		ID: v.id, ElectionTick: t.ElectionMin, HeartbeatTick: t.Heartbeat,
 		Timeout: func(id raft.ID, term raft.Term) int {
 			random := clock.Rand(seed, clock.ForElection, uint64(id), uint64(term), 0)
 			return int(clock.InRange(random, int64(t.ElectionMin), int64(t.ElectionMax)))

@@ -62,7 +62,7 @@ func (s *Server) tearPages(torn bool, e *event.Event) func(i, n int) bool {
 
 // tearRand returns a random number for simulating a partial write.
 func (v *env) tearRand(counter uint64) uint64 {
-	return clock.Rand(v.config.Seed, clock.ForTornWrite, uint64(v.id), uint64(v.incarnation), counter)
+	return clock.Rand(v.config.Seed^v.salt, clock.ForTornWrite, uint64(v.id), uint64(v.incarnation), counter)
 }
 
 // StopOnFatalError ends the process if the backend has failed or Raft has detected lost entries, and reports whether it

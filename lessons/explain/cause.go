@@ -11,7 +11,7 @@ import (
 )
 
 // cause returns the ID of the notable event that explains the situation: an election, a commit, a timeout or a command.
-// It returns 0 if the situation is itself the root cause.
+// It returns 0 if the recorded events show none. Which fault is to blame is for package whatif to find out.
 func (q *explainer) cause() uint64 {
 	m := &q.a.Situation
 	e := q.event(m.Event)
@@ -28,7 +28,7 @@ func (q *explainer) cause() uint64 {
 	case e.Kind == event.UserCommand:
 		return 0
 	case m.Kind == ElectionTimeout:
-		return q.timeoutCause()
+		return q.timerCommand(e)
 	case m.Kind == ClusterIDMismatch:
 		return q.bootstrapEvent()
 	case (m.Kind == LogTruncated || m.Kind == EntryReplaced) && q.g.Leader != nil:
@@ -105,15 +105,12 @@ func (q *explainer) state() uint64 {
 	}
 	switch {
 	case m == nil:
-	case !q.g.Running(m.ID), q.a.Situation.Kind == SilentLeader:
-		return q.activeFault(func(id raft.ID) bool { return id == m.ID })
+	case !q.g.Running(m.ID):
+		return q.stoppedBy(m.ID)
+	case q.a.Situation.Kind == SilentLeader:
+		return 0
 	case m.IsLeader() && q.a.Situation.Value.IsZero():
 		return q.newest(m, raft.TraceElected)
-	}
-	if q.g.MaxConnected < q.g.Quorum || q.g.Groups > 1 || q.g.Leader == nil {
-		if id := q.activeFault(func(raft.ID) bool { return true }); id != 0 {
-			return id
-		}
 	}
 	if o := q.op(); o != nil {
 		return q.began(o.ID)
@@ -138,69 +135,23 @@ func (q *explainer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
 	return 0
 }
 
-// timeoutCause returns the event ID of the command that set a member's election timer or blocked its leader's
-// heartbeats, or 0.
-func (q *explainer) timeoutCause() uint64 {
-	for _, id := range q.event(q.a.Situation.Event).Causes {
-		if e := q.event(id); e != nil && e.Kind == event.UserCommand {
+// timerCommand returns the event ID of the command that set the timer which expired in e, or 0.
+func (q *explainer) timerCommand(e *event.Event) uint64 {
+	for _, id := range e.Causes {
+		if c := q.event(id); c != nil && c.Kind == event.UserCommand && c.HasChange(fault.TimersChanged) {
 			return id
-		}
-	}
-	lead := q.lastHeard(q.a.Situation.Event)
-	if lead == raft.None ||
-		q.g.Running(lead) && q.g.ReceivesHeartbeats(q.g.Member(q.a.Situation.Member), q.g.Member(lead)) {
-		return 0
-	}
-	return q.activeFault(func(id raft.ID) bool { return id == lead })
-}
-
-// silences reports whether the fault x currently blocks the heartbeats of a leader that the about argument selects.
-func (q *explainer) silences(x *fault.Change, about func(raft.ID) bool) bool {
-	caused, may := map[fault.Kind]HeartbeatFault{
-		fault.DiskSlowed: DiskBlocked, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost,
-		fault.Held: HeartbeatsHeld,
-	}[x.Kind]
-	if !may {
-		return false
-	}
-	for _, from := range q.g.View.Members {
-		for _, to := range q.g.View.Members {
-			named := slices.Contains(x.Members, from.ID) || len(x.Members) == 0 && x.Covers(from.ID, to.ID)
-			if from != to && from.IsLeader() && about(from.ID) && named && q.g.heartbeatFault(from, to) == caused {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// activeFault returns the latest event that injected a fault which is still in effect. The fault must partition the
-// network or disable a member that the about argument selects. activeFault stores that fault in CauseChange, because
-// the event's other changes may have been undone.
-func (q *explainer) activeFault(about func(raft.ID) bool) uint64 {
-	for id := q.s.Pos; id > 0; id-- {
-		e := q.event(id)
-		if e == nil {
-			return 0
-		}
-		for i := range e.Changes {
-			if q.lasts(&e.Changes[i], about) {
-				q.a.CauseChange = &e.Changes[i]
-				return id
-			}
 		}
 	}
 	return 0
 }
 
-// lasts reports whether the fault x still partitions the network or still disables a member that the about argument
-// selects.
-func (q *explainer) lasts(x *fault.Change, about func(raft.ID) bool) bool {
-	switch x.Kind {
-	case fault.Killed, fault.Stopped, fault.PowerLost, fault.Paused:
-		return slices.ContainsFunc(x.Members, func(m raft.ID) bool { return about(m) && !q.g.Running(m) })
-	case fault.Partitioned:
-		return q.g.Groups > 1
+// stoppedBy returns the event ID of the command that stopped or paused a member, or 0 if it stopped by itself.
+func (q *explainer) stoppedBy(id raft.ID) uint64 {
+	stopping := []*fault.Type{fault.Crash, fault.Stop, fault.PowerOff, fault.Pause}
+	for _, a := range q.g.View.Faults() {
+		if a.Member == id && slices.Contains(stopping, a.Type) {
+			return a.Event
+		}
 	}
-	return q.silences(x, about)
+	return 0
 }

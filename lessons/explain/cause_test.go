@@ -28,37 +28,6 @@ func TestFirstChangeIsReported(t *testing.T) {
 	}
 }
 
-// TestBlameOfOneChange checks that a lasting partition is blamed, not an already repaired power loss from the same
-// command.
-func TestBlameOfOneChange(t *testing.T) {
-	s := played(t, 3, "run 500ms", "isolate n2,n3", "poweroff n2,n3")
-	unplug := event.Event{ID: s.Pos(), At: s.Now(), Kind: event.UserCommand, Changes: []fault.Change{
-		{Kind: fault.PowerLost, Members: []raft.ID{2, 3}}, {Kind: fault.Partitioned, Members: []raft.ID{2, 3}},
-	}}
-	for _, want := range []explain.Kind{explain.PowerLost, explain.Partitioned} {
-		now := forged(s, &unplug)
-		why := explain.Explain(now, &explain.Situation{Kind: explain.NoQuorum})
-		if why.Cause != unplug.ID {
-			t.Fatalf("event %d is to blame, want %d", why.Cause, unplug.ID)
-		}
-		present := s.Pos()
-		if err := s.Seek(why.Cause); err != nil {
-			t.Fatal(err)
-		}
-		then := forged(s, &unplug)
-		then.Change = why.CauseChange
-		if m := explain.SituationAfterEvent(then); m.Kind != want || m.Event != unplug.ID {
-			t.Errorf("%v of event %d is to blame, want %v", m.Kind, m.Event, want)
-		}
-		if err := s.Seek(present); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := s.Exec("restart n2,n3"); err != nil {
-			t.Fatal(err)
-		}
-	}
-}
-
 // played returns a session in which the given commands have run.
 func played(t *testing.T, nodes int, lines ...string) *session.Session {
 	s, err := session.New(config.Config{Nodes: nodes}, session.Options{Dir: t.TempDir()})

@@ -92,6 +92,7 @@ func (g *Connectivity) withQuorum(m Situation) Situation {
 	}
 	m.Quorum, m.NoFsync = g.quorumOf(m.Voters), !g.FsyncEnabled()
 	m.Uncertain = m.Uncertain || g.disabledAssumption(m.Kind) != ""
+	m.OneWay = g.oneWay(&m)
 	return m
 }
 
@@ -237,7 +238,9 @@ func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 			continue
 		}
 		if m.Disk.Slow() && m.Raft.DurableIndex < o.Index && !v.IsZero() {
-			return Situation{Kind: SlowDisk, Member: m.ID, Client: o.Client(), Value: v, Term: o.Term, Index: o.Index}, true
+			return Situation{
+				Kind: SlowDisk, Member: m.ID, Op: o.ID, Client: o.Client(), Value: v, Term: o.Term, Index: o.Index,
+			}, true
 		}
 	}
 	return Situation{}, false
@@ -362,13 +365,7 @@ func (r *Reader) unproposed(s *Instant) (Situation, bool) {
 	for i := len(s.View.Ops) - 1; i >= 0; i-- {
 		o := s.View.Ops[i]
 		if v := ValueOf(o); o.State == api.OpPending && o.Index == 0 && o.Parent == 0 && !v.IsZero() {
-			m := Situation{Kind: WriteRequested, Client: o.Client(), Member: o.Via, Value: v}
-			if r.cannotForward(o.Via) {
-				m.Kind = AwaitingLeader
-			} else if to := r.conn.lostProposal(s, o); to != raft.None {
-				m.Kind, m.Peer = ProposalLost, to
-			}
-			return m, true
+			return r.unproposedWrite(s, o), true
 		}
 	}
 	return Situation{}, false
@@ -401,7 +398,7 @@ func (r *Reader) transfer(s *Instant) (Situation, bool) {
 	for i := len(s.View.Ops) - 1; lead != nil && lead.Raft.Reads.Pending > 0 && i >= 0; i-- {
 		if o := s.View.Ops[i]; o.Kind() == opcode.ClientGet && o.State == api.OpPending && o.Parent == 0 {
 			key := Value{Key: string(o.Key()), Range: o.End() != nil}
-			return Situation{Kind: ReadIndexPending, Member: lead.ID, Client: o.Client(), Value: key}, true
+			return Situation{Kind: ReadIndexPending, Member: lead.ID, Op: o.ID, Client: o.Client(), Value: key}, true
 		}
 	}
 	return Situation{}, false

@@ -20,7 +20,7 @@ func (r *Reader) noteResponse(s *Instant, e *event.Event) {
 	if o == nil || o.Parent != 0 || o.State == api.OpPending || o.ReturnTime != e.At {
 		return
 	}
-	m := Situation{Client: o.Client(), Member: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
+	m := Situation{Op: o.ID, Client: o.Client(), Member: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
 	switch {
 	case o.Kind() == opcode.ClientGet:
 		r.describeRead(s, o, &m)

@@ -297,6 +297,8 @@ func (d *Milestones) leader(n int, by clock.Time) raft.ID {
 type Comparison struct {
 	Situations      [2]Situation
 	Violated        [2]string // name of the violated invariant, or ""
+	Unnoticed       [2]bool   // whether an invariant is violated in a way that no client can have noticed yet
+	Leaderless      [2]bool   // whether the run lacks a leader that can commit; set only if one run omits faults
 	Divergence      Divergence
 	Lost            Situation // a write acknowledged in both runs and lost in one; zero if none
 	LostInSecondRun bool      // whether Lost was lost in the right run rather than the left

@@ -205,3 +205,19 @@ func (g *Connectivity) Minority() []raft.ID {
 	few := append(append([]raft.ID{first}, down...), next...)
 	return few[:max(1, (len(voters)-1)/2)]
 }
+
+// oneWay reports whether the situation m is due to links that are cut in one direction only: for CommitBlocked, that
+// the leader's messages reach a quorum, and for Partitioned, that no two members are cut off in both directions.
+func (g *Connectivity) oneWay(m *Situation) bool {
+	reached, mutual := 0, false
+	for _, a := range g.View.Members {
+		if g.IsVoter(a.ID) && g.Running(a.ID) && g.open(m.Member, a.ID) {
+			reached++
+		}
+		for _, b := range g.View.Members {
+			mutual = mutual || g.IsMember(a.ID) && g.IsMember(b.ID) && g.Link(a.ID, b.ID).Cut && g.Link(b.ID, a.ID).Cut
+		}
+	}
+	return m.Kind == Partitioned && g.Groups > 1 && !mutual ||
+		m.Kind == CommitBlocked && reached >= g.Quorum && g.Running(m.Member) && !g.HasQuorum(m.Member)
+}

@@ -10,7 +10,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Diagnosis is the most likely cause of an invariant violation. The zero value means that no search was made.
+// Diagnosis is the cause of an invariant violation, if only one fault in the history can have violated it. Telling
+// several apart takes the replays of package whatif. The zero value means that no search was made.
 type Diagnosis struct {
 	Cause    Cause
 	Member   raft.ID
@@ -22,7 +23,7 @@ type Diagnosis struct {
 // Cause is a type of fault or setting that can lead to an invariant violation.
 type Cause uint8
 
-// The causes, in decreasing order of precedence.
+// The causes.
 const (
 	NoCause             Cause = iota
 	RevisionRolledBack        // a restore rolled the revision back from From to To
@@ -36,6 +37,7 @@ const (
 	DataReplaced              // Member restarted with a different data directory
 	ForcedNewCluster          // Member was started with --force-new-cluster
 	LeaseRead                 // leaders serve lease-based reads
+	Ambiguous                 // several causes apply
 	Unexplained               // no known cause applies
 	NumCauses                 // number of Cause values
 )
@@ -67,18 +69,21 @@ func (x *Diagnosis) mayViolate(name string) bool {
 	return promises == "" || slices.Contains(strings.Fields(promises), name)
 }
 
-// diagnose searches the history up to the violation in m for the most likely cause of violating the named invariant.
+// diagnose searches the history up to the violation in m for what can have violated the named invariant.
 func (s *Instant) diagnose(name string, m *Situation) Diagnosis {
-	var best hypothesis
-	for _, x := range s.hypotheses(m.Violation.Event) { // of equally likely causes, the latest wins
-		if x.tookEffect && x.mayViolate(name) && (best.Cause == NoCause || x.compare(&best, m) >= 0) {
-			best = x
+	only := Diagnosis{Cause: Unexplained}
+	for _, x := range s.hypotheses(m.Violation.Event) {
+		switch {
+		case !x.tookEffect || !x.mayViolate(name):
+		case only.Cause == Unexplained, x.Rule != "" && x.Rule == only.Rule:
+			only = x.Diagnosis
+		case x.Event != only.Event || x.Rule != only.Rule:
+			return Diagnosis{Cause: Ambiguous}
+		case x.Member == m.Violation.Member && x.Cause == only.Cause: // one command affected several members
+			only = x.Diagnosis
 		}
 	}
-	if best.Cause == NoCause {
-		return Diagnosis{Cause: Unexplained}
-	}
-	return best.Diagnosis
+	return only
 }
 
 // hypotheses returns all possible causes up to the event until, oldest first.

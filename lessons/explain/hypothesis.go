@@ -1,19 +1,17 @@
 package explain
 
 import (
-	"cmp"
 	"slices"
 
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/fault"
-	"etcdscope/raft"
 )
 
 // hypothesis is a candidate Diagnosis together with what the history shows about its effects.
 type hypothesis struct {
 	Diagnosis
 	tookEffect  bool   // whether the suspected cause has had an observable effect
-	cleared     bool   // whether the rule was enabled again or the disk repaired
+	cleared     bool   // whether the disk was repaired
 	unpersisted uint64 // bit set of event kinds whose data the disk acknowledged but did not persist
 }
 
@@ -26,8 +24,6 @@ var later = [NumCauses]bool{
 func (x *hypothesis) follow(e *event.Event) {
 	own := e.Member == x.Member && e.Kind != event.UserCommand
 	switch x.Cause {
-	case RuleDisabled:
-		x.cleared = x.cleared || e.HasChange(fault.PresetApplied) || switches(e, fault.RuleOn, x.Rule)
 	case FsyncIgnored:
 		x.followLostFsync(e, own)
 	case SyncFailed:
@@ -54,23 +50,4 @@ func (x *hypothesis) followLostFsync(e *event.Event, own bool) {
 	default:
 		x.unpersisted |= 1 << e.Kind
 	}
-}
-
-// compare returns a positive number if the hypothesis x explains the violation better than o. It prefers a cause
-// introduced by the violating event, then a cause that is still in effect, then a cause on a member involved in the
-// violation, and finally the Cause with higher precedence.
-func (x *hypothesis) compare(o *hypothesis, m *Situation) int {
-	score := func(x *hypothesis) (n int) {
-		if x.Event == m.Violation.Event {
-			n += 4
-		}
-		if x.Cause != RuleDisabled || !x.cleared {
-			n += 2
-		}
-		if x.Member == raft.None || x.Member == m.Violation.Member || x.Member == m.Violation.Peer || x.Member == m.Member {
-			n++
-		}
-		return n
-	}
-	return cmp.Or(cmp.Compare(score(x), score(o)), cmp.Compare(o.Cause, x.Cause))
 }

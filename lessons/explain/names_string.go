@@ -92,16 +92,17 @@ func _() {
 	_ = x[AwaitingHeartbeat-81]
 	_ = x[VoteGranted-82]
 	_ = x[VoteRejected-83]
-	_ = x[UserCommand-84]
-	_ = x[kinds-85]
+	_ = x[RequestWaiting-84]
+	_ = x[UserCommand-85]
+	_ = x[kinds-86]
 }
 
-const _Kind_name = "NothingNoLeaderPreVoteCampaignSplitVoteAlreadyVotedElectedLeadingSteppedDownCheckQuorumFailedLeaderWithoutQuorumSilentLeaderTwoLeadersNoQuorumWriteRequestedReplicatingCommitBlockedSlowDiskPriorTermEntryCommittedAppliedWriteAcknowledgedWriteTimedOutReadTimedOutRequestRejectedLogTruncatedLogMismatchEntryReplacedAwaitingLeaderProposalLostPartitionedHealedCrashedPowerLostStoppedRestartedRestartedEmptyAlreadyBootstrappedPeersUnreachableNotAMemberWALRepairedClusterIDMismatchPausedSnapshotSendingSnapshotInstalledLearnerAddedVoterAddedMemberRemovedAddRejectedRemoveRejectedLearnerNotReadyJointConsensusReadIndexPendingFreshReadLocalReadStaleReadConcurrentReadHistoricalReadReadCompactedWatchEventWatchCompactedCompactedRestoredLeaseExpiredLockExpiredLockAcquiredTwoLockHoldersDeadlockLockLostFencedClientPausedClientResumedNoSpaceDiskErrorLostWriteInvariantViolatedCompareFailedShutDownRemovalUnknownElectionTimeoutFollowingAwaitingHeartbeatVoteGrantedVoteRejectedUserCommandkinds"
+const _Kind_name = "NothingNoLeaderPreVoteCampaignSplitVoteAlreadyVotedElectedLeadingSteppedDownCheckQuorumFailedLeaderWithoutQuorumSilentLeaderTwoLeadersNoQuorumWriteRequestedReplicatingCommitBlockedSlowDiskPriorTermEntryCommittedAppliedWriteAcknowledgedWriteTimedOutReadTimedOutRequestRejectedLogTruncatedLogMismatchEntryReplacedAwaitingLeaderProposalLostPartitionedHealedCrashedPowerLostStoppedRestartedRestartedEmptyAlreadyBootstrappedPeersUnreachableNotAMemberWALRepairedClusterIDMismatchPausedSnapshotSendingSnapshotInstalledLearnerAddedVoterAddedMemberRemovedAddRejectedRemoveRejectedLearnerNotReadyJointConsensusReadIndexPendingFreshReadLocalReadStaleReadConcurrentReadHistoricalReadReadCompactedWatchEventWatchCompactedCompactedRestoredLeaseExpiredLockExpiredLockAcquiredTwoLockHoldersDeadlockLockLostFencedClientPausedClientResumedNoSpaceDiskErrorLostWriteInvariantViolatedCompareFailedShutDownRemovalUnknownElectionTimeoutFollowingAwaitingHeartbeatVoteGrantedVoteRejectedRequestWaitingUserCommandkinds"
 
-var _Kind_index = [...]uint16{0, 7, 15, 22, 30, 39, 51, 58, 65, 76, 93, 112, 124, 134, 142, 156, 167, 180, 188, 202, 211, 218, 235, 248, 260, 275, 287, 298, 311, 325, 337, 348, 354, 361, 370, 377, 386, 400, 419, 435, 445, 456, 473, 479, 494, 511, 523, 533, 546, 557, 571, 586, 600, 616, 625, 634, 643, 657, 671, 684, 694, 708, 717, 725, 737, 748, 760, 774, 782, 790, 796, 808, 821, 828, 837, 846, 863, 876, 884, 898, 913, 922, 939, 950, 962, 973, 978}
+var _Kind_index = [...]uint16{0, 7, 15, 22, 30, 39, 51, 58, 65, 76, 93, 112, 124, 134, 142, 156, 167, 180, 188, 202, 211, 218, 235, 248, 260, 275, 287, 298, 311, 325, 337, 348, 354, 361, 370, 377, 386, 400, 419, 435, 445, 456, 473, 479, 494, 511, 523, 533, 546, 557, 571, 586, 600, 616, 625, 634, 643, 657, 671, 684, 694, 708, 717, 725, 737, 748, 760, 774, 782, 790, 796, 808, 821, 828, 837, 846, 863, 876, 884, 898, 913, 922, 939, 950, 962, 976, 987, 992}
 
 func (i Kind) String() string {
-	if i < 0 || i > 85 {
+	if i < 0 || i > 86 {
 		return "Kind(" + strconv.FormatInt(int64(i), 10) + ")"
 	}
 	idx := uint64(i) - 0
@@ -256,16 +257,17 @@ func _() {
 	_ = x[DataReplaced-9]
 	_ = x[ForcedNewCluster-10]
 	_ = x[LeaseRead-11]
-	_ = x[Unexplained-12]
-	_ = x[NumCauses-13]
+	_ = x[Ambiguous-12]
+	_ = x[Unexplained-13]
+	_ = x[NumCauses-14]
 }
 
-const _Cause_name = "NoCauseRevisionRolledBackInconsistentRestoreRequestDuplicatedRuleDisabledFsyncIgnoredDiskCorruptedSyncFailedDataWipedDataReplacedForcedNewClusterLeaseReadUnexplainedNumCauses"
+const _Cause_name = "NoCauseRevisionRolledBackInconsistentRestoreRequestDuplicatedRuleDisabledFsyncIgnoredDiskCorruptedSyncFailedDataWipedDataReplacedForcedNewClusterLeaseReadAmbiguousUnexplainedNumCauses"
 
-var _Cause_index = [...]uint8{0, 7, 25, 44, 61, 73, 85, 98, 108, 117, 129, 145, 154, 165, 174}
+var _Cause_index = [...]uint8{0, 7, 25, 44, 61, 73, 85, 98, 108, 117, 129, 145, 154, 163, 174, 183}
 
 func (i Cause) String() string {
-	if i < 0 || i > 13 {
+	if i < 0 || i > 14 {
 		return "Cause(" + strconv.FormatInt(int64(i), 10) + ")"
 	}
 	idx := uint64(i) - 0

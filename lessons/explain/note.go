@@ -20,12 +20,8 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 	if len(e.DroppedEntries) > 0 {
 		r.dropped(s, e)
 	}
-	if s.Change != nil && e.ID == s.Pos {
-		r.noteChange(e, s.Change)
-	} else {
-		for i := range slices.Backward(e.Changes) { // later notes take precedence, so the first change is recorded last
-			r.noteChange(e, &e.Changes[i])
-		}
+	for i := range slices.Backward(e.Changes) { // later notes take precedence, so the first change is recorded last
+		r.noteChange(e, &e.Changes[i])
 	}
 	switch e.EffectiveKind() {
 	case event.Apply:

@@ -3,7 +3,6 @@ package explain
 import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
-	"etcdscope/cluster/fault"
 	"etcdscope/cluster/invariant"
 	"etcdscope/cluster/state"
 )
@@ -19,7 +18,6 @@ type Instant struct {
 	Since     uint64                       // ID of the last event before the events to be described
 	Brief     bool                         // whether few events follow Since, so that minor ones are reported too
 	Violation invariant.Violation          // first invariant violation, if any
-	Change    *fault.Change                // if set, the only change of the latest event to consider
 }
 
 // Reader computes the Situation at successive instants. Its results depend only on the Instant; its fields are caches.

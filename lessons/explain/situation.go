@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/invariant"
 	"etcdscope/raft"
@@ -103,6 +104,7 @@ const (
 	AwaitingHeartbeat // Member hears no leader (the last was Peer, if any) and its election timer is running
 	VoteGranted       // Member voted for Peer
 	VoteRejected      // Member rejected the vote request of Peer
+	RequestWaiting    // Member has not responded yet to the request of Client for the key of Value
 	UserCommand       // the user issued the command whose text is in Value.Key
 	kinds
 )
@@ -114,6 +116,7 @@ type Situation struct {
 	Member         raft.ID
 	Peer           raft.ID
 	Client         int
+	Op             api.OpID // request that the situation is about, or 0 if it is known only by Index or not at all
 	Value          Value
 	Replacement    Value // for EntryReplaced, the write at Term and Index; for Deadlock, the second lock
 	Term           raft.Term
@@ -130,6 +133,7 @@ type Situation struct {
 	Disconnected   bool                // for WriteTimedOut, whether the connection was reset before the timeout
 	NewMember      bool                // for VoterAdded, whether Member is new rather than a promoted learner
 	Partitioned    bool                // for NoQuorum, whether a partition is the cause; N is its largest side
+	OneWay         bool                // for CommitBlocked and Partitioned, whether the cuts are one-way
 	Err            string              // for timeouts, the error that an external client received, or ""
 	Diagnosis      Diagnosis           // most likely cause of Violation
 	Event          uint64              // ID of the event that produced the situation, or 0 for a lasting state

@@ -2,18 +2,17 @@ package explain
 
 import (
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/fault"
+	"etcdscope/cluster/event"
 	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // Explanation is the answer to "why?" for one Situation.
 type Explanation struct {
-	Situation   Situation     // the situation being explained
-	Reason      Reason        // more specific reason, or DefaultReason for the standard one
-	Evidence    []Evidence    // supporting observations, one per line
-	Cause       uint64        // ID of the event to explain next, or 0 at the root cause
-	CauseChange *fault.Change // the change in the event Cause that is responsible, or nil for the whole event
+	Situation Situation  // the situation being explained
+	Reason    Reason     // more specific reason, or DefaultReason for the standard one
+	Evidence  []Evidence // supporting observations, one per line
+	Cause     uint64     // ID of the event to explain next, or 0 if the events show none
 }
 
 // Reason identifies an explanation that depends on the state of the cluster.
@@ -27,7 +26,7 @@ const (
 	NoElectableMember        // no member can get Quorum votes
 	NotInLeaderLog           // no leader has Value in its log
 	TooFewReplicas           // Value has fewer than Quorum replicas
-	AcksPending              // a quorum stores Value, but Member has not received all acknowledgments
+	AcksPending              // N voters store Value, which is a quorum, but Member has not received all acknowledgments
 	Killed                   // a command killed Member
 	PoweredOff               // a command powered Member off
 	NotStarted               // Member has never been started
@@ -179,7 +178,8 @@ func Explain(s *Instant, m *Situation) Explanation {
 	if q.a.Reason == DefaultReason {
 		q.a.Reason = q.without(m.Kind)
 	}
-	if q.a.Cause = q.cause(); q.a.Cause == 0 && m.Event != 0 {
+	q.a.Cause = q.cause()
+	if e := q.event(m.Event); q.a.Cause == 0 && e != nil && e.Kind == event.UserCommand && e.Err == "" {
 		q.add(Neutral, RootCause, Evidence{})
 	}
 	return q.a
@@ -213,6 +213,7 @@ var evidenceFor = [kinds]func(*explainer){
 	WriteTimedOut:       (*explainer).replicas,
 	EntryReplaced:       (*explainer).replicas,
 	LogTruncated:        (*explainer).dropped,
+	RequestWaiting:      (*explainer).waiting,
 	ProposalLost:        (*explainer).proposalLost,
 	TwoLeaders:          (*explainer).sides,
 	LeaderWithoutQuorum: (*explainer).sides,

@@ -2,6 +2,7 @@ package explain_test
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -13,7 +14,9 @@ import (
 	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
+	"etcdscope/lessons/explain/whatif"
 	"etcdscope/lessons/i18n"
+	"etcdscope/lessons/i18n/whytext"
 	"etcdscope/raft"
 )
 
@@ -23,6 +26,7 @@ import (
 //	do                                                  runs commands and prints their errors
 //	why [member=1] [lang=zh] [deep]                     explains the current situation or a member; deep follows
 //	                                                    the causes to the root
+//	why proof                                           also searches for the cause by replay, as deep does
 //	why unbroken                                        ignores invariant violations
 //	why promise, why broken=1                           explains the first violation, or the first on a member
 //	headline                                            prints the current situation in both languages
@@ -122,6 +126,15 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 	for {
 		a := explain.Explain(now, &m)
 		write(out, lang, &a)
+		if search := whatif.NewSearch(s, now, &m); search != nil && (d.HasArg("deep") || d.HasArg("proof")) {
+			if _, err := search.Step(math.MaxInt32); err != nil {
+				t.Fatal(err)
+			}
+			if text := whytext.Finding(lang, search.Finding()); text != "" {
+				fmt.Fprintf(out, "  => %s\n", text)
+			}
+			a.Cause = search.Finding().Next(&a)
+		}
 		if a.Cause == 0 || !d.HasArg("deep") {
 			break
 		}
@@ -129,7 +142,6 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 			t.Fatal(err)
 		}
 		now = scene(s)
-		now.Change = a.CauseChange
 		m = explain.SituationAfterEvent(now)
 	}
 	if err := s.Seek(present); err != nil {

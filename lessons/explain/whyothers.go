@@ -6,7 +6,6 @@ import (
 
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 )
@@ -45,7 +44,7 @@ func (q *explainer) down() {
 // read explains how a read was served and whether a newer value exists.
 func (q *explainer) read() {
 	m := &q.a.Situation
-	o := q.lastRead()
+	o := q.op()
 	if o == nil {
 		return
 	}
@@ -90,16 +89,6 @@ func (q *explainer) read() {
 	}
 }
 
-// lastRead returns the latest read of the situation's client, or nil.
-func (q *explainer) lastRead() *api.Op {
-	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.Kind() == opcode.ClientGet && o.Client() == q.a.Situation.Client {
-			return o
-		}
-	}
-	return nil
-}
-
 // unmet adds the comparison that failed in a transaction and the value that it found.
 func (q *explainer) unmet() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
@@ -122,11 +111,8 @@ func (q *explainer) unmet() {
 
 // rejected adds the error that a client received.
 func (q *explainer) rejected() {
-	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.State == api.OpFailed && o.Client() == q.a.Situation.Client && o.Err != "" {
-			q.add(Fails, ServerMessage, Evidence{Text: o.Err})
-			return
-		}
+	if o := q.op(); o != nil && o.Err != "" {
+		q.add(Fails, ServerMessage, Evidence{Text: o.Err})
 	}
 }
 

@@ -18,7 +18,9 @@ func (q *explainer) violation() {
 		q.a.Situation.Violation = q.s.Violation
 	}
 	q.a.Situation.Diagnosis = q.r.diagnosis(q.s, &q.a.Situation)
-	q.rulesOff()
+	if x := &q.a.Situation.Diagnosis; x.Cause == RuleDisabled {
+		q.add(Fails, RuleOff, Evidence{Text: x.Rule})
+	}
 	ordered := q.causeCommand(&q.a.Situation.Diagnosis)
 	if op := q.lostOp(); op != nil {
 		q.clientStatus(op)
@@ -54,7 +56,7 @@ func (q *explainer) rulesOff() {
 }
 
 // causeCommand adds the command that introduced the diagnosed cause x to the evidence, and reports whether it added
-// one. Disabled rules are reported by rulesOff instead.
+// one. A disabled rule is reported as such instead.
 func (q *explainer) causeCommand(x *Diagnosis) bool {
 	e := q.event(x.Event)
 	if e == nil || e.Command() == nil || x.Cause == RuleDisabled {

@@ -1,8 +1,6 @@
 package explain
 
 import (
-	"slices"
-
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/state"
@@ -25,7 +23,7 @@ func (q *explainer) replicas() {
 	late := !done && n >= q.g.Quorum && known < q.g.Quorum && q.g.leaderWith(m) != nil
 	switch {
 	case late:
-		q.a.Reason, m.Member = AcksPending, q.g.leaderWith(m).ID
+		q.a.Reason, m.Member, m.N = AcksPending, q.g.leaderWith(m).ID, n
 	case q.g.leaderWith(m) == nil && !done && m.Kind != WriteTimedOut:
 		m.Value, q.a.Reason = q.value(op), NotInLeaderLog
 	case m.Kind == Replicating:
@@ -141,16 +139,7 @@ func (g *Connectivity) leaderEntry(m *Situation) (raft.Entry, *state.MemberView)
 
 // op returns the operation that the situation refers to, or nil.
 func (q *explainer) op() *api.Op {
-	m := &q.a.Situation
-	if m.Index > 0 {
-		return opOf(q.g.View, m.Term, m.Index)
-	}
-	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.Client() == m.Client && ValueOf(o) == m.Value && !m.Value.IsZero() {
-			return o
-		}
-	}
-	return nil
+	return RequestOf(q.g.View, &q.a.Situation)
 }
 
 // clientStatus adds what the client of o knows about its result.

@@ -19,7 +19,7 @@ var (
 // simpleTemplate returns the simple narration of a situation. It is empty for special cases, which keep the usual text.
 func simpleTemplate(l Lang, m *explain.Situation) Narration {
 	switch {
-	case m.Joint || m.NoFsync || m.Uncertain || m.Disconnected || m.Value.Conditional || m.Voters < 2,
+	case m.Joint || m.OneWay || m.NoFsync || m.Uncertain || m.Disconnected || m.Value.Conditional || m.Voters < 2,
 		m.Kind == explain.TwoLeaders && m.Term != 0, m.Kind == explain.LogTruncated && m.N > 1:
 		return Narration{}
 	case m.Kind == explain.FreshRead && m.Value.NotFound:

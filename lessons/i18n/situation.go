@@ -50,6 +50,7 @@ var variants = [...]struct {
 	{".if", func(s *explain.Situation) bool { return s.Value.Conditional }},
 	{".no-fsync", func(s *explain.Situation) bool { return s.NoFsync }},
 	{".partitioned", func(s *explain.Situation) bool { return s.Partitioned }},
+	{".one-way", func(s *explain.Situation) bool { return s.OneWay }},
 	{".joint", func(s *explain.Situation) bool { return s.Joint }},
 	{".uncertain", func(s *explain.Situation) bool { return s.Uncertain }},
 	{".several", func(s *explain.Situation) bool { return s.Affected != 0 }},

@@ -2,6 +2,7 @@ package i18n
 
 import (
 	"strconv"
+	"strings"
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
@@ -29,9 +30,18 @@ func formatForSide(l Lang, text string, right bool, more ...string) string {
 // diverged but one of them has lost a write.
 func Divergence(l Lang, c *explain.Comparison) string {
 	p := &c.Divergence
+	left, right := c.Violated[0] != "" || c.Unnoticed[0], c.Violated[1] != "" || c.Unnoticed[1]
 	switch {
 	case p.Kind == explain.Nothing && c.Lost.Kind != explain.Nothing:
 		return ""
+	case p.Kind == explain.Nothing && left && right:
+		return Text("divergence.both-violate")[l]
+	case p.Kind == explain.Nothing && c.Unnoticed != [2]bool{}:
+		return formatForSide(l, Text("divergence.unnoticed")[l], right)
+	case p.Kind == explain.Nothing && (left || right):
+		return formatForSide(l, Text("divergence.one-violates")[l], right)
+	case p.Kind == explain.Nothing && c.Leaderless[0] != c.Leaderless[1]:
+		return formatForSide(l, Text("divergence.no-leader")[l], c.Leaderless[0])
 	case p.Kind == explain.Nothing:
 		return Text("divergence.none")[l]
 	}
@@ -116,4 +126,14 @@ func Comparison(l Lang, names [2]string, c *explain.Comparison) (lines []string)
 		lines = append(lines, text)
 	}
 	return lines
+}
+
+// LabelsWithout names the two runs of a twin that omits the given commands, and may also have received a command of its
+// own.
+func LabelsWithout(l Lang, omitted []string, command string) [2]string {
+	right := Text("twin.without").In(l, "command", strings.Join(omitted, Text("word.list-comma")[l]))
+	if command != "" {
+		right += " + " + command
+	}
+	return [2]string{Text("twin.as-it-was")[l], right}
 }

@@ -9,7 +9,9 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
+	"etcdscope/lessons/explain/whatif"
 	"etcdscope/lessons/i18n"
+	"etcdscope/lessons/i18n/whytext"
 )
 
 // advice is a suggestion of what to type next. It is shown a limited number of times.
@@ -73,6 +75,29 @@ func (t *repl) suggestRead() bool {
 	return true
 }
 
+// repairAdvice lists the advice that claims to repair something, which must be tried before it is given.
+var repairAdvice = []string{"advice.mend", "situation.NoQuorum.do", "advice.restart"}
+
+// adviseOtherRemedy reports whether healing the network and bringing back the members is not known to work. If so, it
+// prints once what works instead.
+func (t *repl) adviseOtherRemedy() bool {
+	var subject explain.Situation
+	for _, m := range t.s.View().Members {
+		if m.Paused || t.s.View().AwaitsRestart(m) {
+			subject.Member = m.ID
+		}
+	}
+	remedy, err := whatif.Advise(t.s, &subject)
+	if t.printError(err); remedy.Kind == whatif.HealAll {
+		return false
+	}
+	if text := whytext.Remedy(t.lang(), &remedy); text != "" && text != t.remedy && len(remedy.Commands) > 0 {
+		t.remedy = text
+		t.print(text)
+	}
+	return true
+}
+
 // advise suggests what to type next. Lessons give their own instructions.
 func (t *repl) advise() {
 	if t.lesson != nil || t.detail < event.LevelSummary || t.sent {
@@ -91,6 +116,8 @@ func (t *repl) advise() {
 		a := &advices[i]
 		switch {
 		case !a.fits(&g, v):
+		case slices.Contains(repairAdvice, a.key) && t.adviseOtherRemedy():
+			return
 		case t.advised[i] < a.times:
 			t.advised[i]++
 			who := i18n.MemberList(t.lang(), down(v))

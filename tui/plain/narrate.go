@@ -2,7 +2,6 @@ package plain
 
 import (
 	"etcdscope/cluster/event"
-	"etcdscope/cluster/fault"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -22,6 +21,8 @@ type narrator struct {
 	violated     map[string]bool   // names of the invariants known to be violated
 	lost         explain.Situation // latest reported lost write
 	topic        topic
+	finding      string       // latest printed cause, which the next steps of the same explanation do not repeat
+	remedy       string       // latest remedy printed as advice
 	last         *event.Event // latest narrated event
 }
 
@@ -37,9 +38,8 @@ type writeOutcome struct {
 // topic is the situation that "why" explains next.
 type topic struct {
 	situation explain.Situation
-	at        uint64        // event after which the situation holds
-	blamed    *fault.Change // the relevant change in that event; nil for all
-	aside     bool          // whether to restate the situation, because another question intervened
+	at        uint64 // event after which the situation holds
+	aside     bool   // whether to restate the situation, because another question intervened
 }
 
 // resetNarration forgets what was narrated. It is called after the user seeks back or switches runs.
@@ -162,7 +162,7 @@ func (t *repl) announce(text string, m *explain.Situation) {
 	t.sentence(i18n.ForScreenReader(text))
 	t.spoke, t.ends = true, t.ends || m.Kind != explain.Campaign
 	if !t.warned || m.Kind == explain.LostWrite || m.Kind == explain.InvariantViolated { // a violation takes precedence
-		t.topic = topic{situation: *m, at: t.s.Pos()}
+		t.topic, t.finding = topic{situation: *m, at: t.s.Pos()}, ""
 	}
 }
 

@@ -27,7 +27,9 @@ var groups = []struct {
 	{[]explain.Kind{explain.AwaitingHeartbeat}, i18n.Text("plain.no-heartbeat")},
 	{[]explain.Kind{explain.LearnerAdded}, i18n.Text("plain.learners")},
 	{[]explain.Kind{explain.Paused}, i18n.Text("plain.frozen")},
-	{[]explain.Kind{explain.Crashed, explain.ShutDown}, i18n.Text("plain.down")},
+	{[]explain.Kind{
+		explain.AlreadyBootstrapped, explain.PeersUnreachable, explain.NotAMember, explain.Crashed, explain.ShutDown,
+	}, i18n.Text("plain.down")},
 }
 
 // status prints the state of the members, the faulty links, the disabled rules and the violated invariants.

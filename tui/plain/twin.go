@@ -12,9 +12,8 @@ import (
 
 // Compare describes the state of a run and its twin, and where they diverged.
 func Compare(l i18n.Lang, t *twin.Twin) []string {
-	d, v := t.Difference(), t.Right().View()
 	c := t.Compare()
-	return i18n.Comparison(l, i18n.RunLabels(l, d.Change, d.CommandSummary(), t.Left().View().Config, v.Config), &c)
+	return i18n.Comparison(l, t.Labels(l), &c)
 }
 
 // execTwin executes the twin command.

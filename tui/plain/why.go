@@ -11,8 +11,10 @@ import (
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/explain/trace"
+	"etcdscope/lessons/explain/whatif"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/requesttext"
+	"etcdscope/lessons/i18n/whytext"
 	"etcdscope/raft"
 )
 
@@ -20,6 +22,9 @@ import (
 // (@ID), or "not" to ask why something has not happened.
 func (t *repl) why(which string) {
 	number, isEvent := strings.CutPrefix(which, "@")
+	if which != "" {
+		t.finding = ""
+	}
 	switch {
 	case which == "not":
 		t.whyNot()
@@ -40,12 +45,17 @@ func (t *repl) why(which string) {
 			t.print(t.situationText(&t.topic.situation))
 		}
 		sc := t.instant()
-		if now := t.reader.SteadyState(sc); now.Kind == t.topic.situation.Kind { // the situation still holds
+		if now := t.reader.SteadyState(sc); stillHolds(&t.topic.situation, &now) {
 			t.reason(sc, &now)
 			return
 		}
 		t.explainPast(t.topic)
 	}
+}
+
+// stillHolds reports whether the current situation, now, continues the narrated situation m, for the same request.
+func stillHolds(m, now *explain.Situation) bool {
+	return now.Kind == m.Kind && now.Op == m.Op && now.Value == m.Value
 }
 
 // whyMember explains the state of member id. If the state has no cause to follow up, the next "why" returns to the
@@ -113,25 +123,25 @@ func (t *repl) explainPast(about topic) {
 		}
 		return
 	}
-	t.printError(t.s.WithReplay(about.at, func() error {
-		sc := t.instant()
-		sc.Change = about.blamed
+	var sc *explain.Instant
+	err := t.s.WithReplay(about.at, func() error {
+		sc = t.instant()
+		return nil
+	})
+	if t.printError(err); err == nil {
 		if about.situation == (explain.Situation{}) {
 			about.situation = explain.SituationAfterEvent(sc)
 			t.sentence(t.situationText(&about.situation))
 		}
 		t.reason(sc, &about.situation)
-		return nil
-	}))
+	}
 }
 
 // stillStopped returns the members that the topic's command stopped and that are still down or paused. It returns nil
 // if none has resumed.
 func (t *repl) stillStopped(about topic) (away []raft.ID) {
 	var changes []fault.Change
-	if e := t.s.Event(about.at); about.blamed != nil {
-		changes = []fault.Change{*about.blamed}
-	} else if e != nil {
+	if e := t.s.Event(about.at); e != nil {
 		changes = e.Changes
 	}
 	var met []raft.ID
@@ -160,7 +170,28 @@ func (t *repl) reason(sc *explain.Instant, m *explain.Situation) {
 	for i := range a.Evidence {
 		t.sentence(t.names().EvidenceSentence(t.lang(), &a.Evidence[i]))
 	}
-	t.topic = topic{at: a.Cause, blamed: a.CauseChange}
+	t.topic = topic{at: t.inquire(sc, &a)}
+}
+
+// inquire prints the cause of a's situation that replays show, and a remedy. It returns the event to explain next.
+func (t *repl) inquire(sc *explain.Instant, a *explain.Explanation) uint64 {
+	q, err := whatif.NewInquiry(t.s, sc, &a.Situation)
+	if t.printError(err); q == nil {
+		return a.Cause
+	}
+	t.printError(q.Finish())
+	f := q.Finding()
+	if text := whytext.Finding(t.lang(), f); text != "" && text != t.finding {
+		t.finding = text
+		t.print(text)
+		if line := f.TwinCommand(); line != "" && t.lesson == nil {
+			t.say("finding.type-twin", "command", line)
+		}
+		if remedy := whytext.Remedy(t.lang(), q.Remedy()); remedy != "" && t.lesson == nil {
+			t.print(remedy)
+		}
+	}
+	return f.Next(a)
 }
 
 // whyNot explains what the latest pending write, an election or a lock is waiting for.
@@ -169,7 +200,7 @@ func (t *repl) whyNot() {
 	for _, o := range slices.Backward(sc.View.Ops) {
 		if v := explain.ValueOf(o); o.State == api.OpPending && o.Parent == 0 && !v.IsZero() {
 			t.reason(sc, &explain.Situation{
-				Kind: explain.Replicating, Member: o.Via, Client: o.Client(), Value: v, Index: o.Index, Term: o.Term,
+				Kind: explain.Replicating, Member: o.Via, Op: o.ID, Client: o.Client(), Value: v, Index: o.Index, Term: o.Term,
 			})
 			return
 		}

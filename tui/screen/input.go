@@ -19,6 +19,10 @@ type Input struct {
 	Cue  *Cue                               // overrides for the banner, or nil
 	Side func(f *frame.Frame, r frame.Rect) // draws a column of text beside the view, such as a lesson; may be nil
 
+	// Advise checks the banner's hint for a situation. Unless it reports that the usual hint works, the hint that it
+	// returns, which may be empty, is shown instead. If Advise is nil, the usual hint is shown.
+	Advise func(m *explain.Situation) (hint string, usual bool)
+
 	ExternalText bool // whether the frontend renders the banner's sentence and the side column itself
 	Simple       bool // whether the banner uses simplified wording for beginners
 	NoHints      bool // whether the banner omits key hints

@@ -14,12 +14,14 @@ const keyMark = "`"
 
 // wording is the cache key for the banner's text, which is reformatted only when the key changes.
 type wording struct {
-	situation explain.Situation
-	waiting   explain.Situation // a write that is waiting for a leader, if it is not the main situation
-	lang      i18n.Lang
-	simple    bool
-	hints     bool
-	buttons   bool // whether hints name buttons instead of keys
+	situation   explain.Situation
+	waiting     explain.Situation // a write that is waiting for a leader, if it is not the main situation
+	lang        i18n.Lang
+	simple      bool
+	hints       bool
+	advice      string // replaces the usual hint if otherAdvice is set
+	otherAdvice bool
+	buttons     bool // whether hints name buttons instead of keys
 }
 
 func (b *banner) update(in *Input, reader *explain.Reader) {
@@ -31,6 +33,10 @@ func (b *banner) update(in *Input, reader *explain.Reader) {
 		if waiting, ok := reader.LeaderlessWrite(&in.Instant); ok {
 			w.waiting = waiting
 		}
+	}
+	if w.hints && in.Cue == nil && in.Advise != nil {
+		advice, usual := in.Advise(&in.Situation)
+		w.advice, w.otherAdvice = advice, !usual
 	}
 	if w != b.wording {
 		b.wording, b.words = w, w.format(in.Names)
@@ -46,6 +52,9 @@ func (w *wording) format(names i18n.Names) i18n.Narration {
 	}
 	if w.buttons && words.Hint != "" {
 		words.Hint = i18n.ButtonHint(w.lang, situation.Kind)
+	}
+	if w.otherAdvice {
+		words.Hint = w.advice
 	}
 	if w.waiting.Kind != explain.Nothing {
 		waiting := sanitized(w.waiting)

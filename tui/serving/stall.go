@@ -75,16 +75,14 @@ func (h *Stall) Explain(l i18n.Lang, at *explain.Instant) (why, remedy string) {
 	return why, cmp.Or(remedies[string(s.Reason)][l], remedies["any"][l])
 }
 
-// Cause returns the event to explain next: the latest fault injected into the member that the request waited for, or
-// else h.Event.
-func (h *Stall) Cause(at *explain.Instant, s *session.Session) uint64 {
-	stall := explain.StallOf(at, h.Via, h.RPC)
-	for _, e := range slices.Backward(s.CommandEvents()) {
-		if stall.Reason != "" && e.ID <= h.Event && e.InjectsFault() && e.Member == cmp.Or(stall.Member, stall.Endpoint) {
-			return e.ID
+// Situation returns the situation of the stalled request, given the cluster state at.
+func (h *Stall) Situation(at *explain.Instant) explain.Situation {
+	for _, o := range at.View.Ops {
+		if o.Caller.RPC == h.RPC && o.State == api.OpPending {
+			return explain.RequestSituation(at, o)
 		}
 	}
-	return h.Event
+	return explain.Situation{Kind: explain.RequestWaiting, Client: h.ClientID(), Member: h.Via}
 }
 
 // noteAbandonedWrite records a write that its client gave up on without a stall, which means that the simulation was

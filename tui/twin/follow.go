@@ -3,11 +3,14 @@ package twin
 import (
 	"errors"
 	"reflect"
+	"slices"
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/session"
+	"etcdscope/lessons/explain/whatif"
 )
 
 // timedCommand is a command with its position in the history of the left side.
@@ -70,7 +73,11 @@ func (t *Twin) Follow() error {
 // dueCommands returns the commands that the right side should have received by now, in order.
 func (t *Twin) dueCommands() (out []timedCommand) {
 	alone := t.rightOnly
-	for _, e := range t.left.CommandEvents() {
+	commands := t.left.CommandEvents
+	if len(t.omitted) > 0 {
+		commands = func() []*event.Event { return whatif.Commands(t.left) }
+	}
+	for _, e := range commands() {
 		for len(alone) > 0 && alone[0].before(e) {
 			out, alone = append(out, alone[0]), alone[1:]
 		}
@@ -136,19 +143,30 @@ func (t *Twin) issue(o timedCommand) error {
 		return err
 	}
 	g := issuedCommand{timedCommand: o, from: t.right.Pos()}
-	c := *o.command
-	if !o.rightOnly {
-		c = t.fit(c)
-	}
-	var why *errdefs.CommandError
-	if err := t.right.Do(c); errors.As(err, &why) {
-		g.err = why
-	} else if err != nil {
-		return err
+	if c, ok := t.adapt(&o); ok {
+		var why *errdefs.CommandError
+		if err := t.right.Do(c); errors.As(err, &why) {
+			g.err = why
+		} else if err != nil {
+			return err
+		}
 	}
 	g.to = t.right.Pos()
 	t.issued = append(t.issued, g)
 	return nil
+}
+
+// adapt returns the command that the right side gets for o, or false if it gets none.
+func (t *Twin) adapt(o *timedCommand) (control.Command, bool) {
+	switch {
+	case o.rightOnly:
+		return *o.command, true
+	case slices.Contains(t.omitted, o.command):
+		return control.Command{}, false
+	case len(t.omitted) > 0:
+		return whatif.Adapt(t.left, t.left.Event(o.after+1), t.right.View)
+	}
+	return t.fit(*o.command), true
 }
 
 // goTo moves the right side to the position that corresponds to the left side's event id and virtual time at. It never
@@ -184,7 +202,7 @@ func (t *Twin) goTo(id uint64, at clock.Time, base uint64) error {
 func (t *Twin) since(id uint64, at clock.Time) (n int) {
 	for ; id > 0; id-- {
 		e := t.left.Event(id)
-		if e == nil || e.At < at || e.IsInput() && !t.skips(e) {
+		if e == nil || e.At < at || e.IsInput() && !t.skips(e) || len(t.omitted) > 0 && session.IsChaosEvent(e) {
 			return n
 		}
 		n++

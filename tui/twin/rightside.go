@@ -85,7 +85,7 @@ func (t *Twin) undo() (*Twin, error) {
 		return t, err
 	}
 	t.rightOnly = slices.Delete(t.rightOnly, i, i+1)
-	if t.change.Kind == "" && len(t.Difference().Commands) == 0 {
+	if t.change.Kind == "" && len(t.omitted) == 0 && len(t.Difference().Commands) == 0 {
 		return nil, t.Close()
 	}
 	return t, t.Follow()
@@ -103,11 +103,15 @@ func (t *Twin) backTo(o *timedCommand) error {
 type Difference struct {
 	config.Change
 	Commands []string // text of the right-only commands
+	Omitted  []string // text of the commands that the right side does not get
 }
 
 // Difference returns how the right side differs from the left.
 func (t *Twin) Difference() *Difference {
 	d := &Difference{Change: t.change}
+	for _, c := range t.omitted {
+		d.Omitted = append(d.Omitted, c.Text)
+	}
 	for i := range t.rightOnly {
 		if o := &t.rightOnly[i]; !t.rejected(o) {
 			d.Commands = append(d.Commands, auth.Redact(o.command.Text))

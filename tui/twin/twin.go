@@ -18,6 +18,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
 )
 
 // Twin is a second run that follows a session. It is not safe for concurrent use.
@@ -26,8 +27,9 @@ type Twin struct {
 	change      config.Change // configuration difference of the right side; may be empty
 	base        config.Config // configuration of the left side
 
-	rightOnly []timedCommand  // commands for the right side only, in time order
-	issued    []issuedCommand // commands issued to the right side so far
+	omitted   []*control.Command // commands of the left side that the right side does not get
+	rightOnly []timedCommand     // commands for the right side only, in time order
+	issued    []issuedCommand    // commands issued to the right side so far
 	synced    syncPoint
 
 	milestones [2]explain.Milestones
@@ -37,6 +39,13 @@ type Twin struct {
 // New replays the history of s with the difference d. The caller must close the Twin.
 func New(s *session.Session, d command.Difference) (*Twin, error) {
 	t := &Twin{left: s, change: d.Change}
+	for _, id := range d.Without {
+		e := s.Event(id)
+		if e == nil || !e.IsInput() && !session.IsChaosEvent(e) || id > s.Pos() {
+			return nil, &errdefs.CommandError{Reason: errdefs.NotACommand, N: int64(id)}
+		}
+		t.omitted = append(t.omitted, e.Command())
+	}
 	if d.Command != nil {
 		t.AddRightCommand(*d.Command)
 	}
@@ -146,10 +155,11 @@ func (t *Twin) Compare() (c explain.Comparison) {
 		sc := explain.Instant{
 			View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true, Violation: t.Violation(i == 1),
 		}
-		c.Violated[i] = sc.Violation.Name
+		c.Violated[i], c.Unnoticed[i] = sc.Violation.Name, sc.Violation.Name == "" && len(s.Violations()) > 0
 		if c.Situations[i] = t.readers[i].Read(&sc); c.Situations[i].Kind == explain.Nothing {
 			c.Situations[i] = bootstrapSituation(sc.View)
 		}
+		c.Leaderless[i] = len(t.omitted) > 0 && !t.readers[i].Connectivity().CanCommit
 		lost[i], gone[i] = t.readers[i].LostWrite(&sc)
 	}
 	if c.LostInSecondRun = gone[1]; gone[0] != gone[1] {
@@ -187,6 +197,15 @@ func acknowledged(v *state.View, value explain.Value) bool {
 	return slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
 		return o.State == api.OpDone && explain.ValueOf(o) == value
 	})
+}
+
+// Labels names the left and the right run by their difference.
+func (t *Twin) Labels(l i18n.Lang) [2]string {
+	d := t.Difference()
+	if len(d.Omitted) > 0 {
+		return i18n.LabelsWithout(l, d.Omitted, d.CommandSummary())
+	}
+	return i18n.RunLabels(l, d.Change, d.CommandSummary(), t.left.View().Config, t.right.View().Config)
 }
 
 // Violation returns the first invariant violation on one side that a client could have noticed, or the zero Violation.

@@ -297,8 +297,8 @@ func TestRuns(t *testing.T) {
 					}
 					continue
 				}
-				compared, x := p.twin.Compare(), p.twin.Difference()
-				names := i18n.RunLabels(i18n.English, x.Change, x.CommandSummary(), p.s.View().Config, p.twin.Right().View().Config)
+				compared := p.twin.Compare()
+				names := p.twin.Labels(i18n.English)
 				fmt.Fprintf(&b, "%v\n%s\n", p.s.Now(), strings.Join(i18n.Comparison(i18n.English, names, &compared), "\n"))
 				if c, err := p.twin.Rejected(); err != nil {
 					fmt.Fprintln(&b, i18n.RejectedInRun(i18n.English, c.Text, true)+i18n.Error(i18n.English, err))
