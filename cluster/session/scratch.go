@@ -54,12 +54,10 @@ func (reseed) Args() []string                          { return nil }
 func (reseed) Check(*cluster.Cluster) error            { return nil }
 func (r reseed) Do(c *cluster.Cluster, _ *event.Event) { c.Reseed(uint64(r)) }
 
-// SilenceChaos makes a session made by Scratch stop generating chaos, even if chaos is only removing its last faults.
-// Like Reseed, it takes one event that no command line expresses.
-func (s *Session) SilenceChaos() error { return s.Do(control.Command{Action: silenceChaos{}}) }
-
-type silenceChaos struct{}
-
-func (silenceChaos) Args() []string                        { return nil }
-func (silenceChaos) Check(*cluster.Cluster) error          { return nil }
-func (silenceChaos) Do(c *cluster.Cluster, e *event.Event) { c.SetGenerator(cluster.ChaosSlot, nil, e) }
+// SilenceChaos makes a session that Scratch has just returned stop generating chaos, even if chaos is only removing its
+// last faults. It takes no event, because event IDs decide what a power loss keeps.
+func (s *Session) SilenceChaos() {
+	for _, sim := range []*cluster.Cluster{s.live, s.cur.nearest(s.pos, false).sim} {
+		sim.SetGenerator(cluster.ChaosSlot, nil, &event.Event{})
+	}
+}

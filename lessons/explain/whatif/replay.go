@@ -45,7 +45,7 @@ func (x *Search) begin(t trial) (*replay, error) {
 	}
 	next := sort.Search(len(x.commands), func(i int) bool { return x.commands[i].ID > s.Pos() })
 	r := &replay{trial: t, search: x, s: s, commands: x.commands[next:], last: s.Pos(), sampleAt: from}
-	err = s.SilenceChaos()
+	s.SilenceChaos()
 	for i := range x.suspects {
 		if f := &x.suspects[i]; f.Event == 0 && err == nil {
 			if err = r.reseedAt(i); err == nil && t.without.has(i) {
