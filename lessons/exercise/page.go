@@ -95,8 +95,15 @@ func (e *Exercise) stateBlock(l i18n.Lang) Block {
 		},
 	}
 	index, log := Field{Name: "index"}, Field{Name: "log[].term"}
-	for i, term := range s.Log {
-		index.Values, log.Values = append(index.Values, show(i+1)), append(log.Values, show(term))
+	for _, term := range s.Log {
+		log.Values = append(log.Values, show(term))
+	}
+	last := s.lastIndex()
+	if e.Topic == Append && len(e.Request.Entries) > 0 { // the request's entries share these columns
+		last = max(last, e.lastNew())
+	}
+	for i := range last {
+		index.Values = append(index.Values, show(i+1))
 	}
 	if b.Rows = []Field{index, log}; e.Topic != Leader {
 		return b
