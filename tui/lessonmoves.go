@@ -28,9 +28,10 @@ func (l *lessonMode) completeMove(title, line string) {
 		return
 	}
 	list := &dialog.List{Title: title, Reopen: func() { l.completeMove(title, line) }}
+	in := a.composer.input()
 	for _, m := range a.session.View().Members {
 		name := i18n.Member(m.ID)
-		role, _ := a.display.main.in.RoleLabel(m)
+		role, _ := in.RoleLabel(m)
 		list.Choices = append(list.Choices, dialog.Choice{Name: name, Note: role, Do: func() {
 			l.completeMove(title+" "+name, strings.Replace(line, lessons.MemberSlot, name, 1))
 		}})

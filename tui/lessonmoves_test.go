@@ -21,7 +21,7 @@ func TestPuzzleByFaultKeys(t *testing.T) {
 	if s.press("4", "t").solved() {
 		t.Fatalf("electing n4 solved the puzzle:\n%s", s.text())
 	}
-	s.want("GOAL NOT REACHED")
+	s.want("goal not reached")
 	if !s.press("R", "3", "t").solved() {
 		t.Errorf("electing n3 did not solve the puzzle:\n%s", s.text())
 	}
