@@ -15,7 +15,10 @@ func (l *lessonMode) openMoves() {
 	list := &dialog.List{Title: a.look.t("lesson-page.make-move"), Reopen: l.openMoves}
 	for _, m := range l.player.View().Moves {
 		text := m.Text.In(a.look.lang)
-		list.Choices = append(list.Choices, dialog.Choice{Name: text, Do: func() { l.completeMove(text, m.Template) }})
+		list.Choices = append(list.Choices, dialog.Choice{Name: text, Do: func() {
+			a.dialogs.Close()
+			l.completeMove(text, m.Template)
+		}})
 	}
 	a.dialogs.Open(list)
 }
@@ -33,6 +36,7 @@ func (l *lessonMode) completeMove(title, line string) {
 		name := i18n.Member(m.ID)
 		role, _ := in.RoleLabel(m)
 		list.Choices = append(list.Choices, dialog.Choice{Name: name, Note: role, Do: func() {
+			a.dialogs.Close()
 			l.completeMove(title+" "+name, strings.Replace(line, lessons.MemberSlot, name, 1))
 		}})
 	}
