@@ -226,7 +226,8 @@ func (r *reader) readGoal(f fenceBlock) {
 		case found && name == "par":
 			g.MinCommands = r.amount(l.LineNumber, rest, "commands")
 		case found && isName(name):
-			r.problem(l.LineNumber, unlisted(i18n.Text("part.line"), name, []string{"keep", "never", "within", "budget", "par"}))
+			known := []string{"keep", "never", "within", "budget", "par"}
+			r.problem(l.LineNumber, unlisted(i18n.Text("part.line"), name, known))
 		default:
 			g.Conditions = append(g.Conditions, l)
 		}

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -73,5 +74,12 @@ func TestPuzzlesNeedNoHaste(t *testing.T) {
 		if err := p.Close(); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+func TestPuzzleHasNoChoices(t *testing.T) {
+	s := open(t, Options{Lesson: courseLesson(t, "lost-entries")}, 80, 24)
+	if err := s.m.lesson().player.Choose("a"); !errors.Is(err, lessons.ErrNoChoices) {
+		t.Errorf("got %v, want %v", err, lessons.ErrNoChoices)
 	}
 }

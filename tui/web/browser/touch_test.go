@@ -100,7 +100,8 @@ func testTouch(browser context.Context, t *testing.T, dir string) {
 		p := openOnPhone(browser, t, dir, "/empty")
 		p.reduceMotion()
 		p.navigate(p.eval("location.origin") + playPath + "#lesson=election")
-		p.tapButtons("n4", on, "n4: it led first", on, "no", on, "n3, though it never asked", on)
+		p.tapButtons("n4", on, "n4: it was elected first", on, "It rejects the request.", on,
+			"n3, which is not a candidate yet", on)
 		p.eval(`URL.createObjectURL = blob => { window.saved = blob; return ""; }; ""`)
 		p.waitFor(`document.querySelector(".play-text").textContent.includes("With a real etcd")`)
 		if small := p.eval(tooSmallScript); small != "" {
