@@ -48,11 +48,16 @@ func (q *explainer) nextTimer() (who raft.ID, left int) {
 	best := 0
 	for _, m := range q.g.View.Members {
 		ticks := m.Raft.Timeout - m.Raft.Elapsed
-		if q.g.IsVoter(m.ID) && q.g.Running(m.ID) && !m.IsLeader() && (who == raft.None || ticks < best) {
+		if q.g.IsVoter(m.ID) && q.ticks(m) && !m.IsLeader() && (who == raft.None || ticks < best) {
 			who, best = m.ID, ticks
 		}
 	}
 	return who, q.millis(best)
+}
+
+// ticks reports whether m is running and its clock has not stopped.
+func (q *explainer) ticks(m *state.MemberView) bool {
+	return q.g.Running(m.ID) && q.g.after(m, q.g.View.At, 1) != never
 }
 
 // millis converts ticks to milliseconds.
@@ -157,7 +162,9 @@ func (q *explainer) waits() {
 		return
 	}
 	q.lost(q.a.Situation.Peer)
-	q.add(Neutral, NextTimer, Evidence{Member: m.ID, N: q.millis(m.Raft.Timeout - m.Raft.Elapsed)})
+	if q.ticks(m) {
+		q.add(Neutral, NextTimer, Evidence{Member: m.ID, N: q.millis(m.Raft.Timeout - m.Raft.Elapsed)})
+	}
 	if q.g.IsVoter(m.ID) {
 		chance := q.g.electability(m)
 		q.a.Evidence = append(q.a.Evidence, chance.Evidence())
