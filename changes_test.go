@@ -9,10 +9,10 @@ import (
 )
 
 // observers matches the files that narrate, check, count or draw what commands did to the cluster. The files matched by
-// parsers are exempt, because they read command lines.
+// parsers are exempt, because they read command lines or, in whatif, edit and reissue the commands of a run.
 var (
 	observers = regexp.MustCompile(`^(lessons|tui|cluster/invariant)/|^cluster/session/marks`)
-	parsers   = regexp.MustCompile(`^(lessons/compile|lessons/talk/read)\.go$`)
+	parsers   = regexp.MustCompile(`^(lessons/compile|lessons/talk/read)\.go$|^lessons/explain/whatif/`)
 )
 
 // TestObserversReadChanges checks that observers look at a command's effect (fault.Change) and not at which command it

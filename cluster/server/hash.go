@@ -13,6 +13,9 @@ func (s *Server) HashInto(h *hashing.Hasher) {
 	h.Bool(s.paused)
 	h.Uint(uint64(s.incarnation))
 	h.Uint(s.dir.disk.Hash())
+	if s.salt != 0 {
+		h.Uint(s.salt)
+	}
 	if s.restore.running {
 		h.Uint(uint64(s.restore.next))
 	}
