@@ -18,8 +18,12 @@ type shutdown struct {
 // Stopping reports whether the member is up but shutting down, in which case it refuses new client requests.
 func (s *Server) Stopping() bool { return s.shutdown.deadline != 0 }
 
-// Stop begins a graceful shutdown, as SIGTERM does. An idle follower exits immediately. The member must be up.
+// Stop begins a graceful shutdown, as SIGTERM does. An idle follower exits immediately. Stop has no effect on a member
+// that is down.
 func (s *Server) Stop(e *event.Event) {
+	if !s.up {
+		return
+	}
 	s.dirty = true
 	s.shutdown.deadline = s.now() + s.config.Timing.Request
 	if s.raft.isLeader() { // the transfer needs an event of its own, because e may belong to several members
