@@ -1,5 +1,7 @@
 package lessons
 
+import "errors"
+
 // IsDeadEnd reports whether the step's solution can no longer reach the goal from the current state. It runs the
 // solution in a clone of the session and ignores errors from commands that were already issued. It always returns false
 // for lessons with ports, because requests from etcdctl cannot be undone, and for puzzles, which have other
@@ -25,14 +27,13 @@ func (p *Player) IsDeadEnd() (bool, error) {
 		}
 		return true
 	}
-	stuck := !reaches()
-	for _, l := range step.expandedSolution() {
-		if !stuck || bounded(clone) != nil {
-			break
-		}
-		_, _ = clone.Exec(l.Text)
+	reached := false
+	done := func() bool {
 		_ = clone.ForkIfRewound() // cannot fail, because a clone has no branches yet
-		stuck = !reaches()
+		reached = reached || reaches()
+		return reached
 	}
-	return stuck, clone.Close()
+	err = tryLines(clone, step.expandedSolution(), done)
+	stuck := err == nil && !done()
+	return stuck, errors.Join(err, clone.Close())
 }

@@ -63,6 +63,20 @@ func runScripted(s *session.Session, line string, exec func(string) (reply.Resul
 	return err
 }
 
+// tryLines runs lines from the lesson file on a throwaway session until done reports true, and ignores their errors.
+// Like runScripted, it keeps them away from the learner's files. No line of a lesson may run except through these two.
+func tryLines(s *session.Session, lines []Line, done func() bool) error {
+	return s.RunIsolated(func() error {
+		for _, l := range lines {
+			if done() || bounded(s) != nil {
+				break
+			}
+			_, _ = s.Exec(l.Text)
+		}
+		return nil
+	})
+}
+
 // bounded returns an error if the session exceeds MaxEvents, so that an untrusted lesson cannot exhaust memory.
 func bounded(s *session.Session) error {
 	if s.End() > MaxEvents {

@@ -32,13 +32,12 @@ func (l *Lesson) violatedWithRule(i int, b *ExpectedViolation) bool {
 	for k := first; k <= i; k++ {
 		lines = append(append(lines, l.Steps[k].Prelude...), l.Steps[k].expandedSolution()...)
 	}
-	for _, line := range lines {
-		if !strings.HasPrefix(strings.Join(strings.Fields(line.Text), " "), "rule "+b.Rule+" ") && bounded(s) == nil {
-			_, _ = s.Exec(line.Text)
-		}
-	}
+	lines = slices.DeleteFunc(lines, func(line Line) bool {
+		return strings.HasPrefix(strings.Join(strings.Fields(line.Text), " "), "rule "+b.Rule+" ")
+	})
+	err = tryLines(s, lines, func() bool { return false })
 	broken := len(s.Violations()) > 0
-	return s.Close() == nil && broken
+	return s.Close() == nil && err == nil && broken
 }
 
 // sceneOf returns the scene in effect at step i and the index of its first step.

@@ -42,12 +42,36 @@ func (s *Session) RunScripted(do func() error) error {
 	if was.private() {
 		return do()
 	}
-	own := filepath.Join(s.dir.Path, "files")
+	own := s.scriptedDir()
 	if err := os.MkdirAll(own, 0o700); err != nil {
 		return err
 	}
 	s.options.Files = NewFiles(own, own)
 	defer func() { s.options.Files = cmp.Or(was, &Files{own: own, scriptDir: own, ended: true}) }()
+	return do()
+}
+
+// scriptedDir returns the directory for the files of RunScripted. Clones of s have the same one.
+func (s *Session) scriptedDir() string { return filepath.Join(s.dir.Path, "files") }
+
+// RunIsolated is like RunScripted, for trying out commands on a throwaway session. They see copies of the files that
+// RunScripted has written, and what they write is deleted when do returns, so the original of a clone is unaffected.
+func (s *Session) RunIsolated(do func() error) (err error) {
+	own, err := os.MkdirTemp(s.dir.Path, "isolated")
+	if err != nil {
+		return err
+	}
+	was := s.options.Files
+	defer func() {
+		s.options.Files, s.backups = was, nil
+		err = errors.Join(err, os.RemoveAll(own))
+	}()
+	if _, missing := os.Stat(s.scriptedDir()); missing == nil {
+		if err := os.CopyFS(own, os.DirFS(s.scriptedDir())); err != nil {
+			return err
+		}
+	}
+	s.options.Files = NewFiles(own, own)
 	return do()
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/budget"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/event"
@@ -28,9 +29,17 @@ type Probe struct {
 	buffer     []string
 }
 
+// probedCopies is the number of copies of a cluster that must fit in its budget for a search. A probe that runs has
+// database files of its own.
+const probedCopies = 3
+
 // Probe returns a Probe at the current position, which is independent of s. It remembers only the events with the given
-// names, and checks invariants only if check is set and s checks them. The caller must close it.
+// names, and checks invariants only if check is set and s checks them. The caller must close it. Probe fails with
+// errdefs.OutOfMemory if the cluster is too large to copy.
 func (s *Session) Probe(names []string, check bool) (*Probe, error) {
+	if !s.fits(0, s.clusterBytes()/probedCopies) {
+		return nil, budget.Exceeded(s.clusterBytes())
+	}
 	p := &Probe{at: s.at, latest: s.Event(s.pos), names: names, violations: s.Violations()}
 	for _, name := range names {
 		p.named = append(p.named, slices.Clip(s.cur.eventsNamed(name, s.pos)))
