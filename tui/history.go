@@ -123,7 +123,7 @@ func (h *history) copyShareCode() {
 		h.notices.report(err)
 		return
 	}
-	text := link.Share(h.opt.SiteURL, code)
+	text := link.Share(h.opt.SiteURL, code, link.View{Name: h.display.main.Current(), Member: uint64(h.display.member())})
 	if h.opt.SiteURL != "" {
 		h.showText(h.look.t("notice.link"), h.look.t("notice.link-copied")+"\n\n"+text)
 	} else {

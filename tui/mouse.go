@@ -1,6 +1,9 @@
 package tui
 
 import (
+	"regexp"
+
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/screen"
 	"etcdscope/tui/screentext"
 	"etcdscope/tui/view"
@@ -31,6 +34,32 @@ func (a *App) Click(x, y int) {
 	}
 }
 
+// predict answers the open question of a lesson with the named member, and reports whether it did. The question must
+// ask for a member: at least two of its options are members, and exactly one is this member.
+func (a *App) predict(member string) bool {
+	v, ok := a.Lesson()
+	if !ok || !v.Waiting || v.Question == nil {
+		return false
+	}
+	var letters []string
+	named := 0
+	for _, o := range v.Question.Options {
+		if m := namesOneMember.FindStringSubmatch(o.Text.In(i18n.English)); m != nil {
+			if named++; m[1] == member {
+				letters = append(letters, o.Letter)
+			}
+		}
+	}
+	if len(letters) != 1 || named < 2 {
+		return false
+	}
+	a.Key(letters[0])
+	return true
+}
+
+// namesOneMember matches an option such as "n4" or "n4, the old leader".
+var namesOneMember = regexp.MustCompile(`^(n[1-9])(?:$|[,:] )`)
+
 // clickScreen passes a click to the screen and reports whether it hit a tab, the timeline or a selectable item.
 func (a *App) clickScreen(x, y int, region string) bool {
 	d, p := &a.display, a.display.panelAt(x)
@@ -42,6 +71,9 @@ func (a *App) clickScreen(x, y int, region string) bool {
 	}
 	if !action.Handled || region == screen.RegionView && p.Current() == shown {
 		return false
+	}
+	if s := action.Select; s != nil && s.Kind == view.Member && a.opt.Buttons && a.predict(memberName(s.Member)) {
+		return true
 	}
 	a.notices.clear()
 	d.dragging = region == screen.RegionTimeline

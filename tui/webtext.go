@@ -4,7 +4,9 @@ import (
 	"math"
 	"strings"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
 	"etcdscope/tui/screentext"
 	"etcdscope/tui/view/inspector"
 	"etcdscope/tui/web/buttons"
@@ -25,6 +27,7 @@ func (a *App) ScreenText() (p screentext.Page) {
 	if p.Text == "" {
 		p.Text = a.driver.caption()
 	}
+	p.Members = a.web.members()
 	if a.prompt.Open {
 		p.Prompt, p.FoldLabels = a.prompt.ScreenText(a.canvas()), nil
 		p.Choices = screentext.ParseKeys(a.look.t("dialog.prompt-keys"))
@@ -51,6 +54,35 @@ func (a *App) Choose(i int, text string) {
 	}
 	a.notices.clear()
 	a.exec.byKey(all[i].Do)
+}
+
+// Perform runs a command line as if a key had issued it, and lets time run.
+func (a *App) Perform(line string) {
+	a.exec.byKey(func() { a.exec.run(line) })
+	a.Run()
+	a.dirty = true
+}
+
+// members returns one line per member, with what its box in the cluster view shows. It omits the election timers, which
+// change too often to be read aloud.
+func (w *webController) members() (lines []string) {
+	if w.mode.hidesView(cue.Cluster) {
+		return nil
+	}
+	for _, m := range w.session.View().Members {
+		role := i18n.Text("front.follower")
+		switch {
+		case !m.Up:
+			role = i18n.Text("front.down")
+		case m.IsLeader():
+			role = i18n.Text("front.leader")
+		case m.Raft.Role != raft.Follower:
+			role = i18n.Text("front.candidate")
+		}
+		lines = append(lines, w.look.t("play.member", "who", memberName(m.ID), "role", role.In(w.look.lang),
+			"term", m.Raft.Term, "last", m.Raft.Last, "commit", m.Raft.Commit))
+	}
+	return lines
 }
 
 // page returns the text and choices of the component that has the keyboard focus.

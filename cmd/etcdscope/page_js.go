@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"os"
 	"syscall/js"
 	"time"
 
@@ -102,11 +103,19 @@ func (terminal) run(o tui.Options) error {
 	if err != nil {
 		return err
 	}
+	scheme := record.Dark
+	if os.Getenv("ETCDSCOPE_LIGHT") != "" {
+		m.SetBackground(false)
+		scheme = record.Light
+	}
 	var saver autosaver
 	listen(func(what string, v []js.Value) {
 		switch what {
 		case "key":
 			o.Loop.Key(v[0].String())
+		case "command":
+			line := v[0].String()
+			o.Loop.Do(func(m *tui.App) { m.Perform(line) })
 		case "paste":
 			o.Loop.Paste(v[0].String())
 		case "size":
@@ -124,7 +133,7 @@ func (terminal) run(o tui.Options) error {
 		}
 		o.Loop.Do(saver.update)
 	})
-	return o.Loop.Run(m, &page{cells: record.NewCellEncoder(record.Dark), m: m})
+	return o.Loop.Run(m, &page{cells: record.NewCellEncoder(scheme), m: m})
 }
 
 // runCopies runs the naive replication demo.

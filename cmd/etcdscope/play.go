@@ -7,8 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
+	"etcdscope/tui/link"
 )
 
 func (a *app) playCommand() *cobra.Command {
@@ -98,9 +100,16 @@ func (a *app) openCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			s, err := session.OpenShareCode(strings.Join(args, ""), o.Sessions)
+			code, view := link.Split(strings.Join(args, ""))
+			s, err := session.OpenShareCode(code, o.Sessions)
 			if err != nil {
 				return err
+			}
+			if o.View == "" && cue.IsScreen(view.Name) { // a later version may have other views
+				o.View = view.Name
+			}
+			if o.Member == 0 && view.Member <= uint64(len(s.View().Members)) {
+				o.Member = view.Member
 			}
 			o.SiteURL = a.resolveSiteURL(args[0])
 			return a.show(s, o, "shared")

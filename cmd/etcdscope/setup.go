@@ -18,6 +18,7 @@ import (
 	"etcdscope/lessons/i18n/manual"
 	"etcdscope/lessons/i18n/searchtext"
 	"etcdscope/lessons/talk"
+	"etcdscope/tui/link"
 	"etcdscope/tui/plain"
 	"etcdscope/tui/twin"
 )
@@ -40,7 +41,8 @@ func (w *setup) open(name string, reply func(*session.Session, *command.Call, st
 
 // begin opens a saved session or share code. For a scenario it returns the initial session and the script to execute.
 func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
-	text, err := name, error(nil)
+	text, _ := link.Split(name)
+	var err error
 	if session.IsShareCode(text) {
 		name = "CODE"
 	} else if text, err = readScript(name); err != nil {

@@ -9,12 +9,13 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// Share returns a link that opens the share code on the given site, or the equivalent shell command if site is empty.
-func Share(site, code string) string {
+// Share returns a link that opens the share code in a view on the given site. If site is empty, it returns the shell
+// command that opens the code.
+func Share(site, code string, v View) string {
 	if site == "" {
 		return "etcdscope open " + code
 	}
-	return site + "#" + code
+	return site + "#" + fragment(code, v)
 }
 
 // maxURLLen is the maximum length of a site URL in bytes.

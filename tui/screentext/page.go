@@ -14,6 +14,7 @@ type Page struct {
 	Headline   string      `json:"head,omitempty"`  // headline of the current situation
 	Text       string      `json:"text,omitempty"`  // one sentence about the current situation
 	Lines      []Line      `json:"lines,omitempty"`
+	Members    []string    `json:"members,omitempty"` // the state of each member, for screen readers
 	Choices    []Choice    `json:"choices,omitempty"` // all available actions
 	Prompt     *Prompt     `json:"prompt,omitempty"`  // nil if no prompt is open
 	FoldLabels *FoldLabels `json:"more,omitempty"`    // nil if no choice is Folded

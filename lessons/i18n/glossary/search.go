@@ -24,8 +24,8 @@ func (c *Concept) namesOfKind(kind func(*Entry) []string) (all []string) {
 	return all
 }
 
-// names returns every name of c in all languages, starting with the headwords.
-func (c *Concept) names() (all []string) {
+// Names returns every name of c in all languages, starting with the headwords.
+func (c *Concept) Names() (all []string) {
 	for _, kind := range nameKinds {
 		all = append(all, c.namesOfKind(kind)...)
 	}
@@ -89,7 +89,7 @@ func (c *Concept) MatchedName(l i18n.Lang, query string) string {
 
 // match returns the first name of c that matches query, or "".
 func (c *Concept) match(query string, matches func(name, query string) bool) string {
-	for _, name := range c.names() {
+	for _, name := range c.Names() {
 		if matches(normalize(name), normalize(query)) {
 			return name
 		}

@@ -151,6 +151,7 @@ func group(name string, all ...screentext.Choice) []screentext.Choice {
 
 // folded names the key bindings whose buttons are behind More.
 var folded = []string{
+	"faster", "slower",
 	"broken", "inject", "glossary", "undo", "share", "rules", "view", "views", "inspect", "follow", "prompt", "help", "file",
 	"escape", "language", "quit",
 }

@@ -41,9 +41,16 @@ func Build(dir, version string) error {
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), text, 0o644))
 	}
 	names, marshalErr := json.Marshal(append(slices.Sorted(maps.Keys(files)), "build.js", "engine.bin"))
-	about := fmt.Appendf(nil, "export const version = %q, files = %s;\n", version, names)
-	return errors.Join(err, marshalErr, os.WriteFile(filepath.Join(dir, "build.js"), about, 0o644),
-		buildWasm(filepath.Join(dir, "engine.bin")))
+	binary := filepath.Join(dir, "engine.bin")
+	if err := errors.Join(err, marshalErr, buildWasm(binary)); err != nil {
+		return err
+	}
+	info, err := os.Stat(binary) // for the progress bar, since a server need not send Content-Length
+	if err != nil {
+		return err
+	}
+	about := fmt.Appendf(nil, "export const version = %q, files = %s, size = %d;\n", version, names, info.Size())
+	return os.WriteFile(filepath.Join(dir, "build.js"), about, 0o644)
 }
 
 // pageFiles returns all files of the page except the WebAssembly binary.

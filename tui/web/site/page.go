@@ -11,6 +11,7 @@ import (
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/tui/record"
+	"etcdscope/tui/web/story"
 )
 
 //go:embed pages/*.html
@@ -39,6 +40,11 @@ func (p page) list(s *section) *page {
 func (p page) subject(s *subject) *page {
 	p.Subject, p.Path, p.Title = s, s.file()+".html", p.Text(s.Title)
 	p.About = strings.ReplaceAll(p.Text(s.Summary), "`", "")
+	return &p
+}
+
+func (p page) front() *page {
+	p.Path, p.Title, p.About = "index.html", p.Say("front.title"), p.Say("front.about")
 	return &p
 }
 
@@ -96,7 +102,7 @@ func (p *page) HowToStart() string {
 func (p *page) Preview() string {
 	s := p.Subject
 	if s == nil {
-		s = p.Sections[0].Chapters[0].Subjects[0]
+		s = p.Demos()[0]
 	}
 	return p.link(home(p.Lang) + s.file() + ".png")
 }
@@ -193,19 +199,27 @@ func (p *page) mentioned() []*glossary.Concept {
 	return glossary.Mentioned(p.Lang, text)
 }
 
-// NextLesson returns the lesson that follows up on a demo, or nil.
+// NextLesson returns the lesson that follows a lesson or follows up on a demo, or nil.
 func (p *page) NextLesson() *subject {
-	for _, sec := range p.Sections {
-		for _, c := range sec.Chapters {
-			for _, s := range c.Subjects {
-				if s.Kind == "lesson" && s.ID == p.Subject.Lesson.NextLesson {
-					return s
-				}
-			}
+	for _, s := range p.Course() {
+		if s.ID == p.Subject.Lesson.NextLesson || p.Subject.Number > 0 && s.Number == p.Subject.Number+1 {
+			return s
 		}
 	}
 	return nil
 }
+
+// Course returns all lessons, in order.
+func (p *page) Course() []*subject { return p.Sections[0].subjects() }
+
+// Demos returns all demos.
+func (p *page) Demos() []*subject { return p.Sections[1].subjects() }
+
+// Story returns the scenes of the front page's recording.
+func (*page) Story() []story.Scene { return story.Scenes() }
+
+// IsFront reports whether p is the front page.
+func (p *page) IsFront() bool { return p.Path == "index.html" }
 
 // render executes the named template.
 func render(name string, with any) ([]byte, error) {

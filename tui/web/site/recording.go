@@ -5,12 +5,14 @@ import (
 	"errors"
 	"image"
 	"io"
+	"time"
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/talk"
 	"etcdscope/tui"
+	"etcdscope/tui/frame"
 	"etcdscope/tui/present"
 	"etcdscope/tui/record"
 	"etcdscope/tui/record/director"
@@ -53,7 +55,7 @@ func (s *subject) record(l i18n.Lang) ([][]byte, error) {
 		o := record.Options{Scheme: record.Dark, Title: s.Title.In(l), Lang: l, MarkName: s.mark}
 		writers = append(writers, part.make(&files[i], o))
 	}
-	err := s.play(l, writers)
+	err := s.play(l, writers, s.Kind == "demo") // the captions carry a demo's text, which leaves more space on phones
 	var made [][]byte
 	for i := range files {
 		made = append(made, files[i].Bytes())
@@ -61,8 +63,44 @@ func (s *subject) record(l i18n.Lang) ([][]byte, error) {
 	return made, err
 }
 
-// play plays the subject in a headless TUI.
-func (s *subject) play(lang i18n.Lang, to record.Writer) (err error) {
+// thumbnail returns the poster image of a lesson without its text, as SVG.
+func (s *subject) thumbnail(l i18n.Lang) ([]byte, error) {
+	first := &firstChapter{name: s.mark}
+	if err := s.play(l, first, true); err != nil && !errors.Is(err, errReached) {
+		return nil, err
+	}
+	return record.SVG(&first.frame, record.Dark, s.Title.In(l)), nil
+}
+
+var errReached = errors.New("the chapter was reached")
+
+// firstChapter is a record.Writer that keeps the latest frame, and ends the playback at the named chapter.
+type firstChapter struct {
+	name    string
+	reached bool
+	at      time.Duration // time of the chapter, once reached
+	frame   frame.Frame
+}
+
+func (c *firstChapter) Show(at time.Duration, f *frame.Frame) error {
+	if c.reached && at > c.at {
+		return errReached
+	}
+	c.frame.CopyFrom(f)
+	return nil
+}
+
+func (c *firstChapter) Mark(at time.Duration, m record.Caption) error {
+	if !c.reached && m.Name == c.name {
+		c.reached, c.at = true, at
+	}
+	return nil
+}
+
+func (*firstChapter) End(time.Duration) error { return nil }
+
+// play plays the subject in a headless TUI. If pictureOnly is set, the frames are small and contain no narration.
+func (s *subject) play(lang i18n.Lang, to record.Writer, pictureOnly bool) (err error) {
 	dark, err := theme.Named("dark")
 	if err != nil {
 		return err
@@ -80,8 +118,12 @@ func (s *subject) play(lang i18n.Lang, to record.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, m.Close()) }()
-	m.SetExternalText(s.Kind == "demo") // the captions carry the text, which leaves more space on phones
-	m.Resize(s.size())
+	w, h := s.size()
+	if pictureOnly {
+		w, h = demoW, demoH
+	}
+	m.SetExternalText(pictureOnly)
+	m.Resize(w, h)
 	d := director.New(m, lang, to)
 	if speaker != nil {
 		return d.PlayPresentation(speaker)

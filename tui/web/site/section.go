@@ -13,6 +13,14 @@ type section struct {
 	Chapters           []*chapter
 }
 
+// subjects returns the subjects of all chapters.
+func (s *section) subjects() (all []*subject) {
+	for _, c := range s.Chapters {
+		all = append(all, c.Subjects...)
+	}
+	return all
+}
+
 // chapter is a group of related subjects.
 type chapter struct {
 	Title    i18n.String
@@ -27,25 +35,26 @@ type subject struct {
 	Lesson   *lessons.Lesson
 	Talk     *talk.Talk // set instead of Lesson for a presentation
 	Chapter  *chapter
+	Number   int    // position of a lesson in the course, from 1; 0 for other kinds
 	mark     string // mark at which the poster image is taken
 }
 
 // file returns the path of the subject's files, without an extension.
 func (s *subject) file() string { return s.Kind + "/" + s.ID }
 
-// sections returns the contents of the site.
+// sections returns the contents of the site: the course, the demos and the presentations, in that order.
 func sections() []*section {
 	return []*section{
 		{
-			"index.html", i18n.Text("menu.questions"), i18n.Text("web.questions"), i18n.Text("web.questions-are"),
-			lessonChapters("demo", lessons.Demos()),
-		},
-		{
-			"lessons.html", i18n.Text("menu.lessons"), i18n.Text("web.lessons"), i18n.Text("web.lessons-are"),
+			"lessons.html", i18n.Text("web.course"), i18n.Text("web.lessons"), i18n.Text("web.lessons-are"),
 			lessonChapters("lesson", lessons.Course()),
 		},
 		{
-			"scenes.html", i18n.Text("menu.scenes"), i18n.Text("web.scenes"), i18n.Text("web.scenes-are"),
+			"demos.html", i18n.Text("web.demos"), i18n.Text("web.questions"), i18n.Text("web.questions-are"),
+			lessonChapters("demo", lessons.Demos()),
+		},
+		{
+			"scenes.html", i18n.Text("web.teach"), i18n.Text("web.scenes"), i18n.Text("web.scenes-are"),
 			[]*chapter{presentations()},
 		},
 	}
@@ -53,6 +62,7 @@ func sections() []*section {
 
 // lessonChapters converts chapters of demos or lessons into subjects.
 func lessonChapters(kind string, all []lessons.Chapter) (chapters []*chapter) {
+	number := 0
 	for _, from := range all {
 		c := &chapter{Title: from.Title}
 		for _, l := range from.Lessons {
@@ -60,7 +70,8 @@ func lessonChapters(kind string, all []lessons.Chapter) (chapters []*chapter) {
 			if l.Kind == lessons.KindDemo {
 				s.Summary = l.Conclusion()
 			} else {
-				s.mark += "?"
+				number++
+				s.mark, s.Number = s.mark+"?", number
 			}
 			c.Subjects = append(c.Subjects, s)
 		}

@@ -1,5 +1,6 @@
-// Package site generates the etcdscope web site: a page with a recording for every demo, lesson and presentation, in
-// English and Chinese. The output is static files with relative links that make no requests to other hosts.
+// Package site generates the etcdscope web site: a front page, and a page with a recording for every demo, lesson and
+// presentation, in English and Chinese. The output is static files with relative links that make no requests to other
+// hosts.
 //
 // The content comes from the packages lessons and lessons/talk. The interactive simulator is built separately, by
 // package engine.
@@ -8,7 +9,8 @@
 package site
 
 import (
-	_ "embed" // for the shared assets
+	"embed"
+	"encoding/json"
 	"errors"
 	"maps"
 	"os"
@@ -23,18 +25,13 @@ import (
 
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/record"
+	"etcdscope/tui/web/story"
 )
 
-var (
-	//go:embed pages/site.css
-	style string
-	//go:embed pages/site.js
-	script string
-	//go:embed pages/offline.js
-	offline string
-	//go:embed pages/icon.svg
-	icon string
-)
+// assets holds the files that are served as they are, except that site.css and site.js follow the recording player's.
+//
+//go:embed pages/*.css pages/*.js pages/icon.svg
+var assets embed.FS
 
 // Options configures a site.
 type Options struct {
@@ -49,33 +46,53 @@ type Site map[string]func() ([]byte, error)
 
 // New returns the files of a site.
 func New(o Options) (Site, error) {
-	player, err := record.NewPlayer("", i18n.English)
-	s := Site{
-		"site.css": text(player.Style + style), "site.js": text(player.Script + script), "icon.svg": text(icon),
-		"offline.js": text(offline),
-		".nojekyll":  text(""), // disables Jekyll on GitHub Pages
-	}
 	secs, notFound := sections(), []*page(nil)
+	s := Site{
+		".nojekyll":   text(""), // disables Jekyll on GitHub Pages
+		"story.json":  sync.OnceValues(recordStory),
+		"search.json": sync.OnceValues(func() ([]byte, error) { return indexOf(secs) }),
+	}
+	err := s.addAssets()
 	for _, l := range languages {
 		p := page{Options: o, Lang: l, Sections: secs}
 		for _, sec := range secs {
 			s.add("section", p.list(sec))
-			for _, c := range sec.Chapters {
-				for _, about := range c.Subjects {
-					s.addSubject(p.subject(about))
-				}
+			for _, about := range sec.subjects() {
+				s.addSubject(p.subject(about))
 			}
 		}
+		s.add("front", p.front())
 		if len(o.Downloads) > 0 {
 			s.add("download", p.download())
 		}
-		notFound = append(notFound, p.list(secs[0]))
+		notFound = append(notFound, p.front())
 	}
 	s["404.html"] = func() ([]byte, error) { return render("notfound", notFound) }
 	if o.Address != "" {
 		s["sitemap.txt"] = text(s.sitemap(o.Address))
 	}
 	return s, err
+}
+
+// addAssets adds the style sheets, scripts and the icon.
+func (s Site) addAssets() error {
+	player, playerErr := record.NewPlayer("", i18n.English)
+	prefixes := map[string]string{"site.css": player.Style, "site.js": player.Script}
+	entries, err := assets.ReadDir("pages")
+	for _, e := range entries {
+		data, readErr := assets.ReadFile("pages/" + e.Name())
+		s[e.Name()], err = text(prefixes[e.Name()]+string(data)), errors.Join(err, readErr)
+	}
+	return errors.Join(playerErr, err)
+}
+
+// recordStory returns the recording of the front page as JSON.
+func recordStory() ([]byte, error) {
+	r, err := story.Record()
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(r)
 }
 
 // text returns a generator for a file with fixed contents.
@@ -88,6 +105,11 @@ func (s Site) add(template string, p *page) {
 // addSubject adds a subject's page and its recording outputs, which share one playback.
 func (s Site) addSubject(p *page) {
 	s.add(p.Subject.Kind, p)
+	if p.Subject.Kind == "lesson" {
+		s[home(p.Lang)+p.Subject.file()+".small.svg"] = sync.OnceValues(func() ([]byte, error) {
+			return p.Subject.thumbnail(p.Lang)
+		})
+	}
 	recording := sync.OnceValues(func() ([][]byte, error) { return p.Subject.record(p.Lang) })
 	for i, part := range outputs {
 		s[home(p.Lang)+p.Subject.file()+part.end] = func() ([]byte, error) {

@@ -3,6 +3,7 @@ package site
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"image/png"
 	"maps"
@@ -218,5 +219,55 @@ func TestServe(t *testing.T) {
 		if got := fmt.Sprint(w.Code, " ", w.Header().Get("Content-Type")); got != want {
 			t.Errorf("%s is %s, want %s", path, got, want)
 		}
+	}
+}
+
+// TestFrontPageSize checks what the front page transfers before the first touch, without compression. The service
+// worker also fetches the front page in the other language.
+func TestFrontPageSize(t *testing.T) {
+	s := fullSite(t)
+	total := size(t, s, "index.html") + size(t, s, "zh/index.html") + size(t, s, "offline.js")
+	var files []string
+	for n := range read(t, s, "index.html").Descendants() {
+		file := attribute(n, "src")
+		if n.Data == "link" && attribute(n, "rel") != "alternate" {
+			file = attribute(n, "href")
+		}
+		if file != "" {
+			files, total = append(files, file), total+size(t, s, file)
+		}
+	}
+	t.Logf("%d bytes in %v", total, files)
+	if !slices.Contains(files, "story.json") || total >= 300_000 {
+		t.Error("the front page must preload its recording, and transfer less than 300 kB")
+	}
+}
+
+// TestSearchIndex checks that the standard terms and their synonyms lead to lessons.
+func TestSearchIndex(t *testing.T) {
+	data, err := fullSite(t)["search.json"]()
+	var index searchIndex
+	if err = errors.Join(err, json.Unmarshal(data, &index)); err != nil {
+		t.Fatal(err)
+	}
+	for _, word := range []string{"quorum", "majority", "多数派", "partition", "wal", "mvcc"} {
+		found := 0
+		for page, terms := range index.Pages {
+			isWord := func(term int) bool { return slices.Contains(index.Terms[term], word) }
+			if strings.HasPrefix(page, "lesson/") && slices.ContainsFunc(terms, isWord) {
+				found++
+			}
+		}
+		if t.Logf("%s: %d lessons", word, found); found == 0 {
+			t.Errorf("a search for %s finds no lesson", word)
+		}
+	}
+}
+
+// TestThumbnail checks that a lesson's thumbnail is an image with content.
+func TestThumbnail(t *testing.T) {
+	svg, err := fullSite(t)["lesson/election.small.svg"]()
+	if err != nil || !bytes.HasPrefix(svg, []byte("<svg")) || len(svg) < 2000 {
+		t.Errorf("the thumbnail has %d bytes: %.40q (%v)", len(svg), svg, err)
 	}
 }

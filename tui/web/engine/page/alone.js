@@ -51,6 +51,7 @@ async function begin() {
 }
 
 document.documentElement.lang = lang;
+document.getElementById("home").href = home;
 addEventListener("hashchange", () => location.reload());
 addEventListener("pageshow", ({ persisted }) => persisted && !stage.firstChild && location.reload()); // back after q
 stage.addEventListener("place", follow);

@@ -13,6 +13,7 @@ export class Picture {
   #size = {};    // in cells
   #painting = 0; // ID of the pending animation frame request
   #byMouse = false; // whether the last press came from a mouse
+  #touch = null;    // cell at which a finger went down, until it starts to drag
   #observer = new ResizeObserver(() => this.#measure());
 
   constructor(box, tell) {
@@ -66,13 +67,22 @@ export class Picture {
   // scroll, so it clicks only when it is lifted.
   #press(event) {
     this.#byMouse = event.pointerType === "mouse";
+    this.#touch = this.#byMouse ? null : this.#cellAt(event);
     if (!this.#byMouse || event.button !== 0) return;
     this.canvas.setPointerCapture(event.pointerId);
     this.#tell("click", ...this.#cellAt(event));
   }
 
+  // drag reports the pointer's column. A finger starts a drag by moving sideways; the browser scrolls otherwise.
   #drag(event) {
-    if (this.#byMouse && this.canvas.hasPointerCapture(event.pointerId)) this.#tell("drag", this.#cellAt(event)[0]);
+    if (!this.canvas.hasPointerCapture(event.pointerId)) return;
+    const [x] = this.#cellAt(event);
+    if (this.#touch) {
+      if (Math.abs(x - this.#touch[0]) < 4) return;
+      this.#tell("click", ...this.#touch);
+      this.#touch = null;
+    }
+    this.#tell("drag", x);
   }
 
   // cellAt returns the column and row under the pointer.

@@ -1,5 +1,5 @@
 // Starts the program inside a page.
-import { files } from "./build.js";
+import { files, size } from "./build.js";
 import { element } from "./element.js";
 import { Keyboard } from "./keyboard.js";
 import { Line } from "./line.js";
@@ -17,15 +17,17 @@ export const language = asked => (asked || navigator.language).startsWith("zh") 
 
 // play runs the program in an empty element, and resolves when the first frame is drawn. open is a URL fragment such
 // as "demo=two-leaders"; without it the program starts as in a terminal. again is a saved session that takes
-// precedence if it still exists. loading is called once the element shows the loading message.
+// precedence if it still exists. loading is called once the element shows the loading message. line is a command to
+// run at the start.
 //
 // The element receives a "place" event when the user navigates; see reload_js.go. When the program exits, the element
 // is emptied and receives a "leave" event whose detail is the error, if any.
-export async function play(stage, { open = "", lang, again, loading } = {}) {
+export async function play(stage, { open = "", lang, again, loading, line } = {}) {
   await style();
   const program = new Program(stage, language(lang));
   loading?.();
   await program.run(command(open), [], again);
+  if (line) program.perform(line);
   keepOffline();
 }
 
@@ -57,6 +59,8 @@ class Program {
   #place = element("div", "play-place");
   #box = element("div", "play-program play-coming");
   #loading = element("p", "play-loading");
+  #status = element("span", "");
+  #progress = element("progress", "");
   #picture = new Picture(this.#box, this.#tell);
   #keyboard;
   #line = new Line(this.#tell);
@@ -71,7 +75,9 @@ class Program {
     this.#lang = lang;
     this.#keyboard = new Keyboard(words[lang].picture, this.#tell);
     this.#loading.role = "status";
-    this.#loading.textContent = words[lang].loading;
+    this.#status.textContent = words[lang].loading;
+    Object.assign(this.#progress, { max: size, value: 0, ariaLabel: words[lang].loading });
+    this.#loading.append(this.#status, this.#progress);
     this.#box.append(this.#keyboard.field);
     this.#box.onclick = () => this.#keyboard.focus();
     this.#says.place.addEventListener("click", ({ detail: byMouse, target }) => {
@@ -110,12 +116,20 @@ class Program {
     });
   }
 
+  // perform runs a line of the command language.
+  perform(line) { this.#tell("command", line); }
+
   // Handlers for messages from the worker.
   #hears = {
     loaded: bytes => {
-      this.#loading.textContent = words[this.#lang].loaded.replace("{n}", (bytes / 1e6).toFixed(1));
+      const megabytes = n => (n / 1e6).toFixed(1);
+      this.#status.textContent = words[this.#lang].loaded.replace("{n}", megabytes(bytes)).replace("{of}", megabytes(size));
+      this.#progress.value = bytes;
     },
-    starts: () => this.#loading.textContent = words[this.#lang].starts,
+    starts: () => {
+      this.#status.textContent = words[this.#lang].starts;
+      this.#progress.removeAttribute("value"); // compilation reports no progress
+    },
     picture: news => {
       if (this.#loading.isConnected) this.#appear();
       this.#picture.show(JSON.parse(news));
@@ -192,6 +206,7 @@ async function copy(text) {
 const environment = lang => ({
   LANG: lang === "zh" ? "zh_CN.UTF-8" : "en_US.UTF-8", TERM: "xterm-256color", COLORTERM: "truecolor",
   ETCDSCOPE_PAGE: beside("..").href,
+  ETCDSCOPE_LIGHT: matchMedia("(prefers-color-scheme: light)").matches ? "1" : "",
   REDUCED_MOTION: matchMedia("(prefers-reduced-motion: reduce)").matches ? "1" : "",
 });
 

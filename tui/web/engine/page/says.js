@@ -7,6 +7,7 @@ export class Says {
   #tell;
   #words = element("div", "play-text");
   #details = element("div", "play-text play-details");
+  #members = element("ul", "play-members");
   #buttons = new Buttons(choice => this.#choose(choice));
   #file = element("input", "");
   #choices = [];
@@ -18,15 +19,16 @@ export class Says {
     this.#words.ariaLive = "polite"; // screen readers announce changes
     this.#words.onclick = ({ target }) => this.#choose(this.#choices.find(({ key }) => isKey(target, key)));
     Object.assign(this.#file, { type: "file", onchange: () => open(this.#file.files) });
-    this.place.append(...this.#buttons.top, this.#words, line, ...this.#buttons.places, this.#details);
+    this.place.append(...this.#buttons.top, this.#words, line, ...this.#buttons.places, this.#details, this.#members);
   }
 
-  show({ title, head, text, lines = [], choices = [], more }) {
+  show({ title, head, text, lines = [], choices = [], members = [], more }) {
     const top = [{ name: "h2", kind: "title", text: title }, { kind: "head", text: head }, { kind: "now", text }];
     this.#choices = choices;
     const isDetail = ({ kind }) => kind === "detail", prose = lines.filter(line => !isDetail(line));
     const news = fill(this.#words, [...top.filter(({ text }) => text), ...prose], paragraph);
     fill(this.#details, lines.filter(isDetail), paragraph);
+    fill(this.#members, members, text => element("li", "", text));
     this.#buttons.show(choices, more);
     for (const code of this.#words.querySelectorAll("code")) name(code, choices);
     if (news && this.#chose) this.#begin();

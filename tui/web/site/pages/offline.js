@@ -2,6 +2,9 @@
 // the newest engine. Sites on the same host have separate caches.
 const { scope } = registration, shelf = caches.open(scope);
 
+// shared lists the front pages and the files that they need.
+const shared = ["", "zh/", "site.css", "site.js", "front.css", "front.js", "lists.js", "story.json", "icon.svg"];
+
 // nameOf returns the cache key, which is the same for all URLs of a file.
 const nameOf = address => address.replace(/(index\.html)?([?#].*)?$/, "");
 const stamp = response => response?.headers.get("ETag") ?? response?.headers.get("Last-Modified");
@@ -27,7 +30,7 @@ async function kept(address) {
 
 addEventListener("install", event => {
   skipWaiting();
-  event.waitUntil(bring(["", "zh/", "site.css", "site.js", "icon.svg"].map(name => scope + name)));
+  event.waitUntil(bring(shared.map(name => scope + name)));
 });
 addEventListener("activate", event => event.waitUntil(clients.claim()));
 

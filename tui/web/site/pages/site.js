@@ -12,23 +12,10 @@
   follow();
 
   // Cache visited pages for offline use.
+  const loaded = () => performance.getEntriesByType("resource").map(file => file.name);
   addEventListener("load", () => self === top && navigator.serviceWorker?.register(new URL("offline.js", root))
     .then(() => navigator.serviceWorker.ready)
-    .then(({ active }) => active.postMessage([location.href, ...[...document.images].map(i => i.src)]), () => {}));
-
-  // Search shows the demos whose question or answer contains all the words.
-  const find = $("find");
-  if (find) {
-    const chapters = [...document.querySelectorAll(".chapter")];
-    const shows = (place, yes) => { place.hidden = !yes; return yes; };
-    find.hidden = false;
-    find.oninput = () => {
-      const words = find.value.toLowerCase().split(/\s+/);
-      const has = item => words.every(word => item.textContent.toLowerCase().includes(word));
-      const found = chapters.filter(c => shows(c, [...c.querySelectorAll("li")].filter(i => shows(i, has(i))).length));
-      $("none").hidden = found.length > 0;
-    };
-  }
+    .then(({ active }) => active.postMessage([location.href, ...loaded()]), () => {}));
 
   // In an iframe, show only the question and its recording.
   if (self !== top) {
