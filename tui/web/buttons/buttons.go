@@ -151,9 +151,8 @@ func group(name string, all ...screentext.Choice) []screentext.Choice {
 
 // folded names the key bindings whose buttons are behind More.
 var folded = []string{
-	"faster", "slower",
-	"broken", "inject", "glossary", "undo", "share", "rules", "view", "views", "inspect", "follow", "prompt", "help", "file",
-	"escape", "language", "quit",
+	"broken", "inject", "glossary", "undo", "share", "rules", "view", "views", "inspect", "follow", "faster", "slower",
+	"prompt", "help", "file", "escape", "language", "quit",
 }
 
 // fold adds the buttons behind More. In a lesson, undo and any key that the text mentions stay visible.

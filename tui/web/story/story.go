@@ -24,14 +24,14 @@ type Scene struct {
 // Scenes returns the scenes of the story, in order.
 func Scenes() []Scene {
 	return []Scene{
-		{i18n.Text("story.elect.label"), i18n.Text("story.elect"), 2.4, []string{
+		{i18n.Text("story.elect.label"), i18n.Text("story.elect"), 2, []string{
 			"timer n5 2", "run until leaders() == [n5] max 30", "expect term(n5) == 1",
 		}},
 		{i18n.Text("story.write.label"), i18n.Text("story.write"), 3.2, []string{
 			"watch x --via n2 --by c2", "put x 1 --via n5 --by c1 --tag first", "run until resp(first).ok max 30",
 			"run 24", // until just after n5 has checked its quorum, so that it outlasts the next election
 		}},
-		{i18n.Text("story.cut.label"), i18n.Text("story.cut"), 3.4, []string{
+		{i18n.Text("story.cut.label"), i18n.Text("story.cut"), 3.2, []string{
 			"partition n4,n5 / n1,n2,n3", "put x 2 --via n5 --by c1 --tag lost",
 			"run until size(leaders()) == 2 max 60", `expect on("x 2") == [n4, n5] and resp(lost).pending`,
 		}},
