@@ -16,6 +16,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
+	"etcdscope/tui/link"
 	"etcdscope/tui/web/engine"
 )
 
@@ -36,7 +37,7 @@ func testLinks(browser context.Context, t *testing.T, dir string) {
 
 	t.Run("demo, then free play", func(t *testing.T) {
 		p := observeReducedMotion(browser, t, newHost(t, dir), sitePath+"#demo=two-leaders")
-		p.play("Five members keep", "\r", "play with this cluster", "p", "The cluster is yours")
+		p.play("A network partition", "\r", "play with this cluster", "p", "The cluster is yours")
 		p.waitForURL(playPath)
 		reload(p)
 		p.waitForText("n1 and n5 both lead")
@@ -47,7 +48,16 @@ func testLinks(browser context.Context, t *testing.T, dir string) {
 		h, code := newHost(t, dir), nativeCode(t)
 		p := observeReducedMotion(browser, t, h, sitePath+"#"+code)
 		p.waitForURL(playPath + "#" + code)
-		if p.waitForText("seat=ana"); p.copyLink() != h.URL+sitePath+"#"+code {
+		if p.waitForText("seat=ana"); p.copyLink() != link.Share(h.URL+sitePath, code, link.View{}) {
+			t.Error("the copied link differs from the opened link")
+		}
+	})
+
+	t.Run("view of a share link", func(t *testing.T) {
+		h := newHost(t, dir)
+		shared := link.Share(sitePath, nativeCode(t), link.View{Name: "member", Member: 2})
+		p := observeReducedMotion(browser, t, h, shared)
+		if p.waitForText("treeIndex"); p.copyLink() != h.URL+shared {
 			t.Error("the copied link differs from the opened link")
 		}
 	})
@@ -78,20 +88,20 @@ func testEngineUpgrade(browser context.Context, t *testing.T, first string) {
 	next := publishNext(t, dir)
 	p.navigate(h.URL + sitePath + "#" + code)
 	p.waitForURL(sitePath + old + "#" + code)
-	if p.waitForText("seat=ana"); p.copyLink() != h.URL+sitePath+"#"+code {
+	if p.waitForText("seat=ana"); p.copyLink() != link.Share(h.URL+sitePath, code, link.View{}) {
 		t.Error("the old engine restored a different state")
 	}
 
 	p.navigate(h.URL + sitePath + old + "?lang=en#demo=two-leaders")
 	p.waitForURL(playPath + "?lang=en#demo=two-leaders")
-	p.play("Five members keep", "\r", "n1 and n5 both lead")
-	link := p.copyLink()
-	if !strings.HasPrefix(link, h.URL+sitePath+"#es"+next+"-") {
-		t.Fatalf("wrong version in the newest engine's link %s", link)
+	p.play("A network partition", "\r", "n1 and n5 both lead")
+	copied := p.copyLink()
+	if !strings.HasPrefix(copied, h.URL+sitePath+"#es"+next+"-") {
+		t.Fatalf("wrong version in the newest engine's link %s", copied)
 	}
-	p.navigate(link)
-	p.waitForURL(playPath + link[strings.Index(link, "#"):])
-	if p.waitForText("n1 and n5 both lead"); p.copyLink() != link {
+	p.navigate(copied)
+	p.waitForURL(playPath + copied[strings.Index(copied, "#"):])
+	if p.waitForText("n1 and n5 both lead"); p.copyLink() != copied {
 		t.Error("the new engine restored a different state")
 	}
 }

@@ -30,6 +30,8 @@ func TestPlay(t *testing.T) {
 			"heal the network", "0", "rewind")
 	})
 
+	t.Run("front page", func(t *testing.T) { testTakeOver(browser, t, dir) })
+	t.Run("progress", func(t *testing.T) { testProgress(browser, t, dir) })
 	t.Run("buttons", func(t *testing.T) { testButtonLayout(browser, t, dir) })
 	t.Run("mouse", func(t *testing.T) { testViewsByMouse(browser, t, dir) })
 	t.Run("tap guard", func(t *testing.T) { testTapGuard(browser, t, dir) })
@@ -81,7 +83,7 @@ func testSaveAndDrop(browser context.Context, t *testing.T, dir string) {
 }
 
 // testOffline runs the program once from a demo's page and then stops the server. The page and the program must still
-// work, also for a demo that was never visited.
+// work, also for a lesson that was never visited.
 func testOffline(browser context.Context, t *testing.T, dir string) {
 	h := newHost(t, dir)
 	p := observe(browser, t, h, sitePath+"demo/two-leaders.html", "net::ERR_FAILED")
@@ -97,9 +99,9 @@ func testOffline(browser context.Context, t *testing.T, dir string) {
 	p.waitForText("The cluster is yours")
 	p.click("#home")
 	p.waitForURL(sitePath) // otherwise the next click may find its node in the page that is being left
-	p.click(`a[href="demo/odd.html"]`)
-	p.waitForURL(playPath + "?lang=en#demo=odd")
-	p.waitForText("Are four members safer")
+	p.click(`a[href="lesson/write.html"]`)
+	p.waitFor(`location.hash.startsWith("#lesson=write")`) // the engine appends the step
+	p.waitForText("Log replication and commit")
 }
 
 // testBrowserIntegration checks that the program leaves browser shortcuts alone, stops drawing while hidden, handles

@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -118,14 +119,23 @@ func TestSite(t *testing.T) {
 	})
 
 	t.Run("search", func(t *testing.T) {
-		p := open(t, "/")
+		p := open(t, "/demos.html")
 		p.click("#find")
 		p.press("Figure raft")
 		const found = `[...document.querySelectorAll("main li a")]
 			.filter(a => a.checkVisibility()).map(a => a.textContent).join()`
+		p.waitFor(found + `.startsWith("Figure") && !` + found + `.includes(",")`)
 		if got, want := p.eval(found), "Figure 7 of the Raft paper: who can win?"; got != want {
 			t.Errorf("found %q, want %q", got, want)
 		}
+	})
+
+	t.Run("search by synonym", func(t *testing.T) {
+		p := open(t, "/zh/lessons.html")
+		p.click("#find")
+		p.press("write-ahead log")
+		const visible = `document.querySelector("[data-lesson=%s]").checkVisibility()`
+		p.waitFor(fmt.Sprintf(visible+" && !"+visible, "wal", "election"))
 	})
 }
 
