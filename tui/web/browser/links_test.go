@@ -40,7 +40,7 @@ func testLinks(browser context.Context, t *testing.T, dir string) {
 		p.play("A network partition", "\r", "play with this cluster", "p", "The cluster is yours")
 		p.waitForURL(playPath)
 		reload(p)
-		p.waitForText("n1 and n5 both lead")
+		p.waitForText("seat=ana")
 		p.waitForText("x kill")
 	})
 
@@ -94,14 +94,14 @@ func testEngineUpgrade(browser context.Context, t *testing.T, first string) {
 
 	p.navigate(h.URL + sitePath + old + "?lang=en#demo=two-leaders")
 	p.waitForURL(playPath + "?lang=en#demo=two-leaders")
-	p.play("A network partition", "\r", "n1 and n5 both lead")
+	p.play("A network partition", "\r", "play with this cluster")
 	copied := p.copyLink()
 	if !strings.HasPrefix(copied, h.URL+sitePath+"#es"+next+"-") {
 		t.Fatalf("wrong version in the newest engine's link %s", copied)
 	}
 	p.navigate(copied)
 	p.waitForURL(playPath + copied[strings.Index(copied, "#"):])
-	if p.waitForText("n1 and n5 both lead"); p.copyLink() != copied {
+	if p.waitForText("seat=ana"); p.copyLink() != copied {
 		t.Error("the new engine restored a different state")
 	}
 }

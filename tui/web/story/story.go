@@ -24,29 +24,29 @@ type Scene struct {
 // Scenes returns the scenes of the story, in order.
 func Scenes() []Scene {
 	return []Scene{
-		{i18n.Text("story.elect.label"), i18n.Text("story.elect"), 2, []string{
+		{i18n.Text("front.elect.label"), i18n.Text("front.elect"), 2, []string{
 			"timer n5 2", "run until leaders() == [n5] max 30", "expect term(n5) == 1",
 		}},
-		{i18n.Text("story.write.label"), i18n.Text("story.write"), 3.2, []string{
+		{i18n.Text("front.write.label"), i18n.Text("front.write"), 3.2, []string{
 			"watch x --via n2 --by c2", "put x 1 --via n5 --by c1 --tag first", "run until resp(first).ok max 30",
 			"run 24", // until just after n5 has checked its quorum, so that it outlasts the next election
 		}},
-		{i18n.Text("story.cut.label"), i18n.Text("story.cut"), 3.2, []string{
+		{i18n.Text("front.cut.label"), i18n.Text("front.cut"), 3.2, []string{
 			"partition n4,n5 / n1,n2,n3", "put x 2 --via n5 --by c1 --tag lost",
 			"run until size(leaders()) == 2 max 60", `expect on("x 2") == [n4, n5] and resp(lost).pending`,
 		}},
-		{i18n.Text("story.two.label"), i18n.Text("story.two"), 4, []string{
+		{i18n.Text("front.two.label"), i18n.Text("front.two"), 4, []string{
 			"put x 3 --via n1 --by c3 --tag second", "run until resp(second).ok max 30",
 			"expect leaders() == [n1, n5] and term(n1) == 2 and resp(lost).pending",
 		}},
-		{i18n.Text("story.heal.label"), i18n.Text("story.heal"), 4, []string{
+		{i18n.Text("front.heal.label"), i18n.Text("front.heal"), 4, []string{
 			"heal", "run 24", `expect leaders() == [n1] and size(on("x 2")) == 0 and size(on("x 3")) == 5`,
 		}},
-		{i18n.Text("story.crash.label"), i18n.Text("story.crash"), 4.5, []string{
+		{i18n.Text("front.crash.label"), i18n.Text("front.crash"), 4.5, []string{
 			"crash n1", "run until size(leaders()) == 1 max 80", "put x 4 --via leader --by c3 --tag third",
 			"run until resp(third).ok max 30",
 		}},
-		{i18n.Text("story.restart.label"), i18n.Text("story.restart"), 4.5, []string{
+		{i18n.Text("front.restart.label"), i18n.Text("front.restart"), 4.5, []string{
 			"restart n1", `run until size(on("x 4")) == 5 max 60`, "run 16",
 		}},
 	}
