@@ -72,7 +72,7 @@ func (m *breakpointMenu) set(preset string) {
 	if m.exec.run("break " + preset); m.notices.failed {
 		return
 	}
-	m.clock.running = m.mode.blocksTime() == ""
+	m.clock.runIf(m.mode.blocksTime() == "")
 	if m.inFreePlay() {
 		m.notices.info(m.look.t("break.provoke", "condition", preset))
 	}

@@ -49,6 +49,10 @@ func (c *playClock) reset() {
 	}
 }
 
+func (c *playClock) pause()         { c.running = false }
+func (c *playClock) resume()        { c.running = true }
+func (c *playClock) runIf(run bool) { c.running = run }
+
 func (c *playClock) toggle() { c.running = !c.running }
 
 func (c *playClock) setSpeed(s playback.Speed) {
@@ -261,7 +265,7 @@ func (a *App) Run() { a.clock.running, a.clock.shown = true, a.session.Now() }
 func (a *App) Replay(id uint64) error {
 	err := a.session.Seek(id)
 	a.clock.sync()
-	a.clock.running = true
+	a.clock.resume()
 	return err
 }
 

@@ -11,7 +11,8 @@
 //	features   faults, messages, requests, history, the explainer and others; each implements some keys and commands
 //
 // A component holds the components that it uses; App.connect lists them all. A lower layer reaches a higher one only
-// through the hooks of a controller. Only lessons and the menu refer to the App, because they replace its session.
+// through the hooks of a controller or a callback that it was given.
+// Only lessons and the menu refer to the App, because they replace its session.
 //
 // Mode-specific behavior is implemented by controllers; see controller.go. The session is owned by exactly one mode:
 // free play, the home screen or a lesson. Additional controllers implement twin runs, the gRPC server, the web page and

@@ -84,7 +84,7 @@ func (x *executor) execute(line string, call *command.Call) {
 	switch call.Action {
 	case command.Step, command.Back, command.TickForward, command.TickBack, command.Next, command.Previous, command.Goto,
 		command.RunFor, command.RunUntil, command.SwitchBranch:
-		x.clock.running = false // pause so that the user can inspect the new position
+		x.clock.pause() // pause so that the user can inspect the new position
 	case command.Recreate, command.Load: // the cluster was replaced
 		x.reset()
 		x.display.deselect()

@@ -112,7 +112,7 @@ func (e *explanation) Key(stack *dialog.Stack, key string) bool {
 		e.exec.run(twin)
 	case key == "esc", key == "enter":
 	case key == "space":
-		e.clock.running = true
+		e.clock.resume()
 	case key == "W" && e.isFocused():
 		e.showCauses(e.event())
 	case key == "f" && e.write() != nil:

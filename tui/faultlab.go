@@ -65,7 +65,7 @@ func (l *faultLab) run(lines ...string) {
 	}
 	l.exec.batch = issuedSince(l.session, from)
 	if v := l.session.View(); v.Workload != before.Workload || v.Chaos != before.Chaos {
-		l.clock.running = true
+		l.clock.resume()
 	}
 }
 
@@ -144,11 +144,12 @@ func (l *faultLab) runToWALWrite(id raft.ID, request api.OpID) bool {
 	return false
 }
 
-// drawFooter draws the active faults and the charts. Lessons and presentations describe their faults themselves.
+// drawFooter draws the active faults and the charts. Lessons and presentations describe their faults themselves, and
+// on a projector the view needs the row.
 func (l *faultLab) drawFooter(r frame.Rect) frame.Rect {
 	s, _ := l.clock.shownSession()
 	v := s.View()
-	if generating := v.Workload != "" || v.Chaos != ""; !generating && (!l.inFreePlay() || l.driver.active()) {
+	if generating := v.Workload != "" || v.Chaos != ""; !generating && (!l.inFreePlay() || l.display.projector) {
 		return r
 	}
 	p := monitor.Panel{

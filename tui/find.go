@@ -87,7 +87,8 @@ func (f *finder) start(q *command.Query) {
 		return
 	}
 	f.notices.clear()
-	f.search, f.query, f.err, f.clock.running = search, q, nil, false
+	f.search, f.query, f.err = search, q, nil
+	f.clock.pause()
 	if f.background.start(f); f.driver.active() {
 		f.background.finish()
 	}
@@ -144,7 +145,7 @@ func (f *finder) apply(r *find.Result) (from uint64, ok bool) {
 	if p, free := f.mode.(*freePlay); free {
 		p.featureLatest()
 	}
-	f.clock.running = false
+	f.clock.pause()
 	f.clock.sync()
 	f.notices.report(err)
 	return from, err == nil

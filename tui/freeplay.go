@@ -38,7 +38,7 @@ func startSandbox(a *App) error {
 	}
 	a.attach(s, a.look.t("menu.sandbox-title"), newFreePlay(a))
 	a.display.restoreView()
-	a.clock.running = true
+	a.clock.resume()
 	return nil
 }
 
@@ -53,7 +53,7 @@ func resumeFreePlay(a *App) error {
 	if o.Twin != nil {
 		a.twin.set(o.Twin)
 	}
-	if a.clock.running = o.Serve; o.Serve {
+	if a.clock.runIf(o.Serve); o.Serve {
 		return a.server.open(0)
 	}
 	return nil

@@ -35,7 +35,7 @@ func (a *App) ShowHome() error {
 		return errors.Join(err, s.Close())
 	}
 	a.attach(s, a.look.t("menu.home"), &homeMode{freePlay: newFreePlay(a), setMode: a.setMode})
-	a.clock.running = true
+	a.clock.resume()
 	a.menu.open()
 	return nil
 }

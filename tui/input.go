@@ -117,7 +117,7 @@ func (a *App) escape() {
 	case a.driver.escape():
 	case a.inPast():
 		a.exec.run(fmt.Sprintf("goto @%d", a.session.End()))
-		a.clock.running = a.listeners.Connected() // resume for connected external clients
+		a.clock.runIf(a.listeners.Connected()) // resume for connected external clients
 		// Ignore an esc that directly follows an esc that closed a dialog or overlay; the second press is probably
 		// accidental.
 	case a.escClosed && a.hasTwin():

@@ -75,7 +75,7 @@ func (e *explanation) endInquiry() {
 	e.inquiry = nil
 }
 
-// next returns the ID of the event that the key explains next, or 0 if there is none.
+// next returns the ID of the event that another press of w would explain, or 0 if there is none.
 func (e *explanation) next() uint64 {
 	if e.inquiry == nil {
 		return e.why.Cause

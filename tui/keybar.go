@@ -48,7 +48,11 @@ func (k *keyBar) draw(r frame.Rect) {
 			screentext.AddKeyRegion(f, r, "enter")
 			return
 		}
-		screentext.DrawKeyHints(f, r, th, k.fit(k.offers(), r.W))
+		width := r.W
+		if k.display.projector { // the audience does not need the keys
+			width = min(width, max(MinWidth, width/2))
+		}
+		screentext.DrawKeyHints(f, r, th, k.fit(k.offers(), width))
 	case *explanation:
 		screentext.DrawKeyHints(f, r, th, screentext.FitKeyHints(d.offers(), r.W, "g", "W", "w"))
 	case *dialog.List:

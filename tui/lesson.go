@@ -74,7 +74,8 @@ func (l *lessonMode) enterStep() {
 		a.display.deselect()
 	}
 	v := l.player.View()
-	l.goalMet, a.clock.running = v.GoalMet, false
+	l.goalMet = v.GoalMet
+	a.clock.pause()
 	if name := v.Screen(); l.hidesView(cue.ViewOf(name)) {
 		a.display.show(cue.Cluster)
 	} else {
@@ -109,7 +110,8 @@ func (l *lessonMode) reading() bool {
 func (l *lessonMode) runAfterMove() {
 	if v := l.player.View(); !v.GoalMet && !v.Waiting && !v.Failure.Failed() && !v.Pause {
 		s := l.app.session
-		l.app.clock.running, l.runEnd = true, s.Now()+s.Config().Timing.Request
+		l.app.clock.resume()
+		l.runEnd = s.Now() + s.Config().Timing.Request
 	}
 }
 
@@ -150,11 +152,12 @@ func (l *lessonMode) afterMove() {
 	a.notices.report(l.player.Check())
 	v := l.player.View()
 	if v.Waiting || v.GoalMet && !l.goalMet {
-		a.clock.running = false
+		a.clock.pause()
 	}
 	l.goalMet = v.GoalMet
 	if a.clock.running && l.runEnd > 0 && a.session.Now() > l.runEnd {
-		a.clock.running, l.runEnd = false, 0
+		a.clock.pause()
+		l.runEnd = 0
 		deadEnd, err := l.player.IsDeadEnd()
 		if a.notices.report(err); deadEnd {
 			a.notices.info(a.look.t("lesson-page.wrong-way"))
@@ -223,7 +226,7 @@ func (l *lessonMode) takeOver() {
 	mode.names, mode.invariant = lessons.ClientNames(l.clientNames()), step.Violates
 	a.attach(s, a.look.t("menu.sandbox-title"), mode)
 	a.display.show(step.Screen())
-	a.clock.running = true
+	a.clock.resume()
 	switch holder, _ := lessons.HeldLock(s.View()); {
 	case !a.faults.healthy():
 		a.notices.info(a.look.t("notice.broken-is-yours"))
@@ -238,7 +241,7 @@ func (l *lessonMode) takeOver() {
 func (l *lessonMode) undoChoice() bool {
 	undone, err := l.player.UndoChoice()
 	if l.app.notices.report(err); undone {
-		l.app.clock.running = false
+		l.app.clock.pause()
 		l.app.clock.sync()
 	}
 	return undone

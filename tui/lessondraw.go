@@ -29,9 +29,9 @@ func (l *lessonMode) decorate(in *screen.Input) {
 		in.Hidden |= coveredLayers[name]
 	}
 	if a.display.main.Current() == cue.ViewOf(v.Screen()) {
-		lessonpage.Direct(&in.Input, &v)
+		lessonpage.ApplyStep(&in.Input, &v)
 	}
-	if a.Playing() && v.GoalMet { // they would reveal the outcome
+	if a.Playing() && v.GoalMet { // highlights would reveal the outcome
 		in.Highlights = nil
 	}
 	prompt := func(headline, text string) {

@@ -95,7 +95,7 @@ func (c *serverController) serveCommand(call *command.Call) {
 		return
 	}
 	c.mode.leaveHome()
-	c.clock.running = true
+	c.clock.resume()
 	c.showText(c.look.t("serve.title"), c.listeners.Welcome(c.look.lang))
 }
 
@@ -135,7 +135,8 @@ func (c *serverController) serve(now time.Time) {
 	restored, err := c.listeners.Serve(c.session, now)
 	if c.notices.report(err); restored != 0 {
 		c.clock.sync()
-		c.responses.pending, c.clock.running = nil, true
+		c.responses.pending = nil
+		c.clock.resume()
 		c.notices.info(c.look.t("serve.restored", "n", restored))
 	}
 }

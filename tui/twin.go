@@ -106,7 +106,7 @@ func (t *twinController) afterMove() {
 		return
 	}
 	if err := t.twinRun.Follow(); err != nil {
-		t.clock.running = false
+		t.clock.pause()
 		t.closeExplanation()
 		t.notices.report(errors.Join(err, t.close()))
 		return
@@ -117,7 +117,8 @@ func (t *twinController) afterMove() {
 	}
 	lostBefore := t.comparison.Lost.Kind != explain.Nothing
 	if t.comparison = t.twinRun.Compare(); t.comparison.Lost.Kind != explain.Nothing && !lostBefore {
-		t.clock.running, t.rightFocused = false, t.comparison.LostInSecondRun
+		t.clock.pause()
+		t.rightFocused = t.comparison.LostInSecondRun
 	}
 }
 

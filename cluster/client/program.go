@@ -47,7 +47,7 @@ func (cl *client) editProgram() *state.Program {
 // noteRequest records that an external client has sent o.
 func (c *Clients) noteRequest(cl *client, o *api.Op) {
 	p := cl.editProgram()
-	if p.Name != o.Caller.Program { // another program has taken over the client's number
+	if p.Name != o.Caller.Program { // a different program now uses this client ID
 		p.Name, p.Rejection, cl.alias = o.Caller.Program, state.Rejection{}, ""
 	}
 	switch p.LastSeen = c.env.Now(); {

@@ -15,7 +15,7 @@ type watchGhost struct {
 	rev   int64
 	begun bool // whether the start revision is known
 
-	foreign bool // whether a foreign cluster served the watch, which makes rev meaningless
+	foreign bool // whether a member with another cluster ID served the watch, which makes rev meaningless
 }
 
 // observeForeignWatch marks a watch that is served by a member of another cluster.

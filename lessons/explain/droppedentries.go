@@ -90,7 +90,7 @@ func (r *Reader) Replicas(m *Situation) Tally {
 		}
 		e, ok := o.Raft.Entry(m.Index)
 		if ok && e.Term == m.Term && (!g.FsyncEnabled() || g.OnDisk(o, m.Index)) {
-			row.Granted.add(id)
+			row.Granted.Add(id)
 		}
 	})
 }

@@ -87,7 +87,7 @@ func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, failed int) 
 		}
 		h := g.voterBlocker(c, v, term, requestTime, failed)
 		if h == NotBlocked {
-			out.Votes.add(v.ID)
+			out.Votes.Add(v.ID)
 		}
 		against[h]++
 	}

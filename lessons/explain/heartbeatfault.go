@@ -150,7 +150,7 @@ func (g *Connectivity) SilentLeader() (Situation, bool) {
 		}
 		others++
 		if s := g.heartbeatFault(g.Leader, m); s == ProcessPaused || s != NoHeartbeatFault && g.heartbeatOverdue(m) {
-			deaf.add(m.ID)
+			deaf.Add(m.ID)
 			why = s
 		}
 	}

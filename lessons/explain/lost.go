@@ -52,7 +52,7 @@ func (r *Reader) holders(o *api.Op) (have Members) {
 		w := r.carries(&e).Value
 		logged := ok && e.Term == o.Term && w.Key == v.Key && w.Value == v.Value
 		if logged || m.Raft.First > o.Index || inStore(m, o) {
-			have.add(m.ID)
+			have.Add(m.ID)
 		}
 	}
 	return have

@@ -22,8 +22,8 @@ func (m *Members) Len() int { return m.n }
 // Has reports whether id is in the list.
 func (m *Members) Has(id raft.ID) bool { return slices.Contains(m.ids[:m.n], id) }
 
-// add appends id unless it is already in the list.
-func (m *Members) add(id raft.ID) {
+// Add appends id unless it is already in the list.
+func (m *Members) Add(id raft.ID) {
 	if m.n < len(m.ids) && !m.Has(id) {
 		m.ids[m.n] = id
 		m.n++

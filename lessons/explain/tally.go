@@ -72,12 +72,12 @@ func (r *Reader) voteTally(m *Situation) Tally {
 		i := slices.IndexFunc(c.Raft.Votes, func(v raft.Vote) bool { return v.ID == id })
 		switch {
 		case i >= 0 && c.Raft.Votes[i].Granted:
-			row.Granted.add(id)
+			row.Granted.Add(id)
 		case o == nil || m.Kind == Elected:
 		case m.Kind == SplitVote && o.Raft.Term == m.Term && o.Raft.Vote == m.Peer:
-			row.Opposed.add(id) // includes voters whose rejection has arrived
+			row.Opposed.Add(id) // includes voters whose rejection has arrived
 		case i < 0 && g.coming(o, m):
-			row.InFlight.add(id)
+			row.InFlight.Add(id)
 		}
 	})
 }
@@ -121,12 +121,12 @@ func (r *Reader) replicaTally(s *Instant, m *Situation) Tally {
 	return g.rows(&leader.Raft.Conf, r.arrivals(s, leader, m.Index), func(row *TallyRow, id raft.ID) {
 		i := slices.IndexFunc(leader.Raft.Progress, func(p raft.Progress) bool { return p.ID == id })
 		if i >= 0 && leader.Raft.Progress[i].Match >= m.Index {
-			row.Granted.add(id)
+			row.Granted.Add(id)
 			return
 		}
 		e, ok := g.entry(id, m.Index)
 		if ok && e.Term == m.Term && m.Index <= g.Member(id).Raft.DurableIndex && g.Connected(id, leader.ID) {
-			row.InFlight.add(id)
+			row.InFlight.Add(id)
 		}
 	})
 }
@@ -165,5 +165,5 @@ func (r *Reader) readTally() Tally {
 			order = append(order, p.ID)
 		}
 	}
-	return r.conn.rows(r.conn.Conf, order, func(row *TallyRow, id raft.ID) { row.Granted.add(id) })
+	return r.conn.rows(r.conn.Conf, order, func(row *TallyRow, id raft.ID) { row.Granted.Add(id) })
 }

@@ -286,7 +286,7 @@ func (q *explainer) compareToQuorum(stmt Statement, n int) {
 func (q *explainer) pick(is func(m *state.MemberView) bool) (out Members) {
 	for _, m := range q.g.View.Members {
 		if q.g.IsMember(m.ID) && is(m) {
-			out.add(m.ID)
+			out.Add(m.ID)
 		}
 	}
 	return out

@@ -134,7 +134,7 @@ func (q *explainer) restarted() {
 	}
 	q.rulesOff()
 	one := Members{}
-	one.add(l.who)
+	one.Add(l.who)
 	q.group(Fails, LostPower, &one)
 }
 
@@ -146,7 +146,7 @@ func (q *explainer) emptied(who raft.ID) bool {
 		return false
 	}
 	one := Members{}
-	one.add(who)
+	one.Add(who)
 	q.group(Neutral, LostPower, &one)
 	stmt := ValueMissing
 	if l.value.IsZero() {

@@ -84,7 +84,7 @@ func (q *explainer) read() {
 	}
 	if lead := q.g.Leader; q.g.Member(o.Via) != nil && lead != nil && o.Via != lead.ID && !q.g.Connected(o.Via, lead.ID) {
 		one := Members{}
-		one.add(o.Via)
+		one.Add(o.Via)
 		q.group(mark, Unreachable, &one)
 	}
 }

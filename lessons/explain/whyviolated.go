@@ -72,7 +72,7 @@ func (q *explainer) fewVotes(b *invariant.Violation) {
 	var yes Members
 	if m := q.g.Member(b.Member); m != nil && m.Raft.Term == b.Term {
 		for _, id := range byArrival(m.Raft.Votes) {
-			yes.add(id)
+			yes.Add(id)
 		}
 	}
 	q.group(Neutral, GrantedBy, &yes)
@@ -111,7 +111,7 @@ func lossStep(e *event.Event) Evidence {
 			continue
 		}
 		for _, id := range e.Changes[i].Members {
-			p.Members.add(id)
+			p.Members.Add(id)
 		}
 		return p
 	}
@@ -149,7 +149,7 @@ func (q *explainer) eventEvidence(e *event.Event, stmt Statement) Evidence {
 		p.Client = o.Client()
 	}
 	if e.Msg != nil {
-		p.Members.add(e.Msg.From)
+		p.Members.Add(e.Msg.From)
 	}
 	if c := e.Command(); c != nil {
 		p.Text = c.Text

@@ -81,7 +81,7 @@ func (q *explainer) votes() {
 	}
 	var yes Members
 	for _, id := range byArrival(lead.Raft.Votes) {
-		yes.add(id)
+		yes.Add(id)
 	}
 	no := q.pick(func(m *state.MemberView) bool {
 		return slices.ContainsFunc(lead.Raft.Votes, func(v raft.Vote) bool { return v.ID == m.ID && !v.Granted })
@@ -134,7 +134,7 @@ func (q *explainer) vote() {
 	}
 	if v.Raft.Vote != raft.None && v.Raft.Vote != c.ID {
 		one := Members{}
-		one.add(v.Raft.Vote)
+		one.Add(v.Raft.Vote)
 		q.add(Fails, VotedFor, Evidence{Member: v.ID, Members: one})
 	}
 }
@@ -177,7 +177,7 @@ func (q *explainer) lost(lead raft.ID) {
 		return
 	}
 	one := Members{}
-	one.add(lead)
+	one.Add(lead)
 	q.group(Neutral, LastKnownLeader, &one)
 	l, m := q.g.Member(lead), q.g.Member(q.a.Situation.Member)
 	if !l.Up {

@@ -14,7 +14,7 @@ import (
 // FaultTab is a page of the FaultMenu: a fault.Part, or one of the two constants.
 type FaultTab int
 
-// The tabs that follow those of the parts.
+// The menu has one tab for each fault.Part, such as the network or the disk, followed by these.
 const (
 	LoadTab   = FaultTab(fault.NumParts) + iota // workloads and chaos
 	ActiveTab                                   // the active faults

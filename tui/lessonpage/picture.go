@@ -16,8 +16,8 @@ import (
 // Size of the view beside a lesson's text in a terminal of 120x40 cells.
 const pictureW, pictureH = 74, 35
 
-// Direct sets the member, the layers and the highlights that the lesson's current step asks for.
-func Direct(in *view.Input, v *lessons.PlayerView) {
+// ApplyStep sets the member, the layers and the highlights that the lesson's current step asks for.
+func ApplyStep(in *view.Input, v *lessons.PlayerView) {
 	in.Highlights, in.QuietRules = v.Highlights, v.QuietRules
 	if in.Selection == (view.Selection{}) {
 		in.Selection.Member = v.Member
@@ -37,7 +37,7 @@ func Input(p *lessons.Player, t *theme.Theme, lang i18n.Lang) *view.Input {
 		End:     s.End(), Oldest: s.Oldest(), Theme: t, Lang: lang, Names: p.Lesson().Clients,
 		LargeLogs: v.Screen() == cue.Logs, Auth: v.Screen() == cue.Auth,
 	}
-	Direct(in, &v)
+	ApplyStep(in, &v)
 	in.UpdateSituation(new(explain.Reader))
 	return in
 }

@@ -214,6 +214,8 @@ func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 	style := c.hue.Soft
 	if c.fill == c.hue.Solid {
 		style = c.hue.Solid
+	} else if p.in.Projector && m.Up && style.BG != 0 { // colored text on its own hue washes out
+		style.FG = p.c.Strong.FG
 	}
 	p.f.Clear(r, style)
 	label := bold(style)

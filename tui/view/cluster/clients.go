@@ -66,7 +66,7 @@ func (p *painter) overwriteNote(o *api.Op) string {
 	}
 	for _, m := range v.Members {
 		if e, ok := m.Raft.Entry(o.Index); ok && e.Term == o.Term && hasLog(m) {
-			return p.in.T("view.cluster.client.doomed", "index", index(o.Index))
+			return p.in.T("view.cluster.client.doomed")
 		}
 	}
 	return p.in.T("view.cluster.client.truncated", "index", index(o.Index))

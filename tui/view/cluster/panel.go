@@ -51,6 +51,9 @@ func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 }
 
 func (p *painter) panelTitle(width int) (string, theme.Hue) {
+	if who := p.deposed(); who != raft.None {
+		return p.in.T("view.cluster.election.check-quorum", "who", name(who)), p.c.Fault
+	}
 	if o := p.subject.request; o != nil {
 		return view.RequestLabel(&o.Request, width), p.c.Motion
 	}

@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"etcdscope/cluster/state"
+	"etcdscope/lessons/explain"
+	"etcdscope/raft"
 	"etcdscope/tui/bigtext"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
@@ -20,11 +22,37 @@ func (p *painter) drawProjectorPanel(r frame.Rect) {
 		r, logs = r.SplitBottom(n*pitch + 2)
 		p.drawPanelLogs(below(logs, 1), pitch)
 	}
-	if p.subject.request == nil {
+	switch who := p.deposed(); {
+	case who != raft.None:
+		p.drawReach(r, who)
+	case p.subject.request == nil:
 		p.drawElection(r)
-	} else {
+	default:
 		p.drawPath(r, p.path())
 	}
+}
+
+// deposed returns the leader that a partition has just made step down, if the projector's headline is about it. The
+// panel is then about the same member, even if another one is campaigning.
+func (p *painter) deposed() raft.ID {
+	s := &p.in.Situation
+	if !p.in.Projector || s.Kind != explain.CheckQuorumFailed || len(p.partition.sides) < 2 ||
+		p.emptyTally() == nil || hasQuorum(p.in, s.Member) {
+		return raft.None
+	}
+	return s.Member
+}
+
+// drawReach counts the running voters on a member's side of the partition.
+func (p *painter) drawReach(r frame.Rect, id raft.ID) {
+	t := p.emptyTally()
+	t.hue = p.c.Fault
+	for _, peer := range p.partition.sides[p.partition.side[id-1]] {
+		if p.in.Connectivity.IsVoter(peer) && p.in.View.Members[peer-1].Up {
+			t.Rows[0].Granted.Add(peer)
+		}
+	}
+	p.drawBigTally(r, t, p.in.T("view.cluster.election.reach", "who", name(id)))
 }
 
 // drawPanelLogs draws the tails of the logs, aligned by index. As in the Raft paper's figures, an entry shows only its

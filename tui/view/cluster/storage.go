@@ -55,12 +55,27 @@ func elide(value []byte, width int) string {
 	return head + view.ShortenKey(string(tail), width-frame.Width(head))
 }
 
+// marksFullWidth reports whether a stale value fills the column, so that its mark would touch the next column.
+func (t *table) marksFullWidth(c keyColumn) bool {
+	newest, _ := t.newest.Get(c.key, 0)
+	return slices.ContainsFunc(t.in.View.Members, func(m *state.MemberView) bool {
+		if m.Store == nil {
+			return false
+		}
+		kv, _ := m.Store.Get(c.key, 0)
+		return len(kv.Value) == c.width && !bytes.Equal(kv.Value, newest.Value)
+	})
+}
+
 // keyColumns returns the keys that fit into width cells, in alphabetical order.
 func (t *table) keyColumns(width int) (columns []keyColumn) {
 	const narrowest = 4
 	used := 0
 	for _, key := range t.keys {
 		c := keyColumn{key, t.keyWidth(key)}
+		if t.marksFullWidth(c) {
+			c.width++
+		}
 		n := len(columns) + 1
 		if used+c.width > width && n > 1 && (n > leastKeys || n*(narrowest+2)-1 > width) {
 			break

@@ -112,7 +112,7 @@ type route struct {
 	steps      []step
 	chosen     *step      // the step that the user chose to have explained, or nil
 	start      clock.Time // origin of the displayed times; 0 if unknown
-	idle       bool       // whether the route is only the outline of the write path
+	idle       bool       // whether there is no request, so that the write path is drawn empty
 	lossReport bool       // whether the steps list state that a stopped member lost (failed) or kept (done)
 
 	// Optional details of the request or entry, used for highlights and messages.
