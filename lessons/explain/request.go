@@ -50,10 +50,10 @@ func RequestSituation(s *Instant, o *api.Op) Situation {
 // unproposedWrite returns the situation of the pending write o, which no leader has appended yet.
 func (r *Reader) unproposedWrite(s *Instant, o *api.Op) Situation {
 	m := Situation{Kind: WriteRequested, Op: o.ID, Client: o.Client(), Member: o.Via, Value: ValueOf(o)}
-	if r.cannotForward(o.Via) {
-		m.Kind = AwaitingLeader
-	} else if to := r.conn.lostProposal(s, o); to != raft.None {
+	if to := r.conn.lostProposal(s, o); to != raft.None {
 		m.Kind, m.Peer = ProposalLost, to
+	} else if r.cannotForward(o.Via) {
+		m.Kind = AwaitingLeader
 	}
 	return m
 }
