@@ -166,10 +166,19 @@ func leaders(roles event.Roles) (ids uint16) {
 }
 
 // Adapt returns the command of the event e of the run s, for a replay that omits some faults; v returns its state.
-// A restart would kill a member whose crash was omitted, so Adapt removes such members from it. It returns false if
-// nothing is left to do.
+// A restart would kill a member whose crash was omitted, and resuming a member whose pause was omitted is an error, so
+// Adapt removes such members from the command. It returns false if nothing is left to do.
 func Adapt(s *session.Session, e *event.Event, v func() *state.View) (control.Command, bool) {
 	c := *e.Command()
+	if c.Kind == opcode.Resume {
+		now := v()
+		ids := slices.DeleteFunc(slices.Clone(e.Changes[0].Members), func(id raft.ID) bool {
+			m := now.Member(uint64(id))
+			return m == nil || !m.Up || !m.Paused
+		})
+		c.Action = command.MemberCommand(opcode.Resume, ids...).Action
+		return c, len(ids) > 0
+	}
 	o, ok := c.Action.(*command.Restart)
 	if !ok || !isPlainRestart(o) {
 		return c, true
