@@ -25,6 +25,7 @@ var messages = map[Reason]string{
 
 	TooManyBreakpoints: "the session has reached the limit of {n} breakpoints",
 	TooFewMembers:      "{text} needs at least {n} members",
+	TooLargeToSearch:   "the cluster holds too much data to search from here",
 	NotFound:           "{text} was not found in {n} runs, which is not a proof",
 	SearchOutdated:     "the run has moved on since the search began",
 	NotHere:            "{text} is not available here",

@@ -189,6 +189,7 @@ const (
 const (
 	TooManyBreakpoints Reason = "too-many-breakpoints"
 	TooFewMembers      Reason = "too-few-members"
+	TooLargeToSearch   Reason = "too-large-to-search"
 	NotFound           Reason = "not-found-in-runs"
 	SearchOutdated     Reason = "search-outdated"
 	NotHere            Reason = "not-here"

@@ -37,13 +37,17 @@ type Progress struct {
 }
 
 // New prepares a search from the current position of s, or from its start if the query says so. It does not change s.
-// It fails if the cluster is too small for a named question. The caller must close the search.
+// It fails if the cluster is too small for a named question, or holds too much data to be copied for every run. The
+// caller must close the search.
 func New(s *session.Session, q *command.Query) (_ *Search, err error) {
 	if q.FromStart {
 		if s, err = s.NewSibling(s.Config()); err != nil {
 			return nil, err
 		}
 		defer func() { err = errors.Join(err, s.Close()) }()
+	}
+	if s.Large() {
+		return nil, &errdefs.CommandError{Reason: errdefs.TooLargeToSearch}
 	}
 	if q.Named != nil && len(s.View().Voters()) < q.Named.Members {
 		return nil, &errdefs.CommandError{Reason: errdefs.TooFewMembers, Text: q.Text(), N: int64(q.Named.Members)}

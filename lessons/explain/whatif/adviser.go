@@ -43,11 +43,15 @@ type attempt struct {
 }
 
 // NewAdviser prepares to find a remedy for the situation m at the current position of s. It returns nil if nothing
-// needs one. The caller must call Step until the adviser is done, or Cancel.
+// needs one. If s is too large to copy, the adviser is done at once and has no remedy. The caller must call Step until
+// the adviser is done, or Cancel.
 func NewAdviser(s *session.Session, m *explain.Situation) (*Adviser, error) {
 	broken, found := trouble(s.View(), m)
 	if !found {
 		return nil, nil
+	}
+	if s.Large() {
+		return &Adviser{}, nil
 	}
 	base, err := s.Scratch(s.Pos(), false)
 	if err != nil {

@@ -28,6 +28,7 @@ const (
 	EachEnough Verdict = "each"       // each of the faults causes the symptom by itself
 	Redundant  Verdict = "redundant"  // the symptom goes away only without all of these faults at once
 	Timing     Verdict = "timing"     // the symptom depends on exact timing, so no fault could be singled out
+	TooLarge   Verdict = "too-large"  // the cluster holds too much data to be replayed; see session.Session.Large
 )
 
 // Finding is the result of a Search.
@@ -132,7 +133,9 @@ func NewSearch(s *session.Session, at *explain.Instant, m *explain.Situation) *S
 	for i := range x.suspects {
 		x.index[x.suspects[i].Event] = i
 	}
-	x.finding.Verdict = Unknown
+	if x.finding.Verdict = Unknown; s.Large() {
+		x.finding.Verdict, x.done = TooLarge, true
+	}
 	return x
 }
 
