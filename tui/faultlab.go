@@ -154,7 +154,7 @@ func (l *faultLab) drawFooter(r frame.Rect) frame.Rect {
 	}
 	p := monitor.Panel{
 		Frame: l.frame, View: v, Theme: &l.look.theme, Lang: l.look.lang,
-		MenuKey: faultMenuKey, WorkloadKey: workloadKey, ChaosKey: chaosKey,
+		MenuKey: faultMenuKey, WorkloadKey: workloadKey, ChaosKey: chaosKey, HideKeys: l.externalText,
 	}
 	return p.Draw(r)
 }

@@ -33,6 +33,7 @@ type Panel struct {
 	Lang  i18n.Lang
 
 	MenuKey, WorkloadKey, ChaosKey string // keys that the panel names, and presses when they are clicked
+	HideKeys                       bool   // whether to draw only the labels of those keys, for touch screens
 }
 
 func (p *Panel) text(key string, args ...any) string { return i18n.Text(key).With(p.Lang, args...) }
@@ -75,7 +76,11 @@ func Label(label string) string {
 
 // drawKey draws a clickable key with its description and returns the next column.
 func (p *Panel) drawKey(x, y int, key string, st frame.Style, text string) int {
-	end := p.Frame.Text(p.Frame.Text(x, y, p.Theme.Key, key), y, st, " "+text)
+	end := x
+	if !p.HideKeys {
+		end = p.Frame.Text(x, y, p.Theme.Key, key)
+	}
+	end = p.Frame.Text(end, y, st, " "+text)
 	screentext.AddKeyRegion(p.Frame, frame.Rect{X: x, Y: y, W: end - x, H: 1}, key)
 	return end
 }

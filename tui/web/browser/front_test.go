@@ -44,7 +44,7 @@ func testProgress(browser context.Context, t *testing.T, dir string) {
 	h := newHost(t, dir)
 	p := observeReducedMotion(browser, t, h, playPath+"#lesson=election")
 	p.waitForText("Which member becomes")
-	must(t, chromedp.Do(p.tab, chromedp.MouseClickXY(p.findOnCanvas("n4"))))
+	must(t, chromedp.Do(p.tab, chromedp.MouseClickXY(p.findOnCanvas("n4  term"))))
 	p.play("■□□□", "\r", "Who leads", "b", "■■□□", "\r", "How does n3", "b", "■■■□", "\r", "Who leads", "b", "■■■■", "\r",
 		"With a real etcd")
 	p.navigate(h.URL + sitePath + "lessons.html")
