@@ -98,7 +98,7 @@ func testOffline(browser context.Context, t *testing.T, dir string) {
 	p.click("#try")
 	p.waitForText("The cluster is yours")
 	p.click("#home")
-	p.waitForURL(sitePath) // otherwise the next click may find its node in the page that is being left
+	p.waitForURL(sitePath + "index.html") // otherwise the next click may find its node in the page that is being left
 	p.click(`a[href="lesson/write.html"]`)
 	p.waitFor(`location.hash.startsWith("#lesson=write")`) // the engine appends the step
 	p.waitForText("Log replication and commit")
