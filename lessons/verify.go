@@ -317,9 +317,9 @@ func (h *verifier) invariants(step *Step, i int) {
 	if b := step.Violates; b != nil {
 		h.breaks = true
 		if !violated(h.player.Session(), b.Invariant) {
-			h.problem(b.LineNumber, i18n.Text("fix.stands"), "step", step.ID, "promise", b.Invariant)
+			h.problem(b.LineNumber, i18n.Text("fix.stands"), "step", step.ID, "invariant", b.Invariant)
 		} else if b.Rule != "" && h.lesson.violatedWithRule(i, b) {
-			h.problem(b.LineNumber, i18n.Text("fix.guiltless"), "step", step.ID, "promise", b.Invariant, "rule", b.Rule)
+			h.problem(b.LineNumber, i18n.Text("fix.guiltless"), "step", step.ID, "invariant", b.Invariant, "rule", b.Rule)
 		}
 	}
 	if h.breaks {

@@ -143,6 +143,7 @@ func (s *user) dialogText() string {
 // do executes one line of a script.
 func (s *user) do(line string) {
 	s.t.Helper()
+	defer s.m.background.finish() // a user waits for the replays of an explanation
 	verb, rest, _ := strings.Cut(line, " ")
 	switch verb {
 	case "key":

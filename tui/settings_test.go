@@ -18,7 +18,7 @@ func TestLanguageIsRemembered(t *testing.T) {
 	if got := settings.LoadSettings(path).Lang; got == nil || *got != i18n.Chinese {
 		t.Fatalf("after L the file says %q", got)
 	}
-	s.press("7").want("Language")
+	s.press("8").want("Language")
 	if got := settings.LoadSettings(path).Lang; got == nil || *got != i18n.English {
 		t.Fatalf("after the choice of the menu the file says %q", got)
 	}

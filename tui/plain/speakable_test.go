@@ -44,7 +44,10 @@ func TestAllOutputIsSpeakable(t *testing.T) {
 		}
 		for _, detail := range effort.Sample([]string{"story", "protocol", "bytes"}, 3) {
 			lines = append(lines, "detail "+detail, "run 400ms")
-			for _, spec := range command.Specs() {
+			for i, spec := range command.Specs() {
+				if i%5 == 4 { // why replays the run once per fault, so the faults must not pile up
+					lines = append(lines, "reset", "detail "+detail, "run 400ms")
+				}
 				if !slices.Contains([]string{"save", "load", "export", "snapshot"}, strings.Fields(spec.Name)[0]) {
 					lines = append(lines, spec.Example, "run 50ms", "why", "why", "why not", "why @99")
 				}
