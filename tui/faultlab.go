@@ -93,7 +93,7 @@ func (l *faultLab) openMenu() {
 	if op := l.display.selectedRequest(); op != nil {
 		m.Tab, m.Client = dialog.FaultTab(fault.Client), op.Client()
 	}
-	if sel.Kind == view.WALRecord {
+	if sel.Kind == view.WALRecord && !l.display.onCluster() { // the cluster view does not show the selected record
 		m.Tab = dialog.FaultTab(fault.Disk)
 	}
 	l.dialogs.Open(m)

@@ -122,6 +122,10 @@ func (p *freePlay) pausesFor(earlier, added []session.Violation) bool {
 // on to later events.
 func (p *freePlay) drawFooter(r frame.Rect) frame.Rect {
 	all := p.session.Violations()
+	shown, _ := p.clock.shownSession() // during playback it lags behind the session
+	if i := slices.IndexFunc(all, func(v session.Violation) bool { return v.Event > shown.Pos() }); i >= 0 {
+		all = all[:i]
+	}
 	if len(all) == 0 || p.hasTwin() || p.externalText || p.driver.captioned() || p.explanation() != nil {
 		return r
 	}

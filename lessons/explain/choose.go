@@ -424,7 +424,7 @@ func (g *Connectivity) steadyState() Situation {
 	case !g.CanCommit && g.Groups > 1:
 		return Situation{Kind: Partitioned, N: g.Groups}
 	case !g.CanCommit:
-		return Situation{Kind: NoLeader}
+		return Situation{Kind: NoLeader, ClocksStopped: !slices.ContainsFunc(g.View.Members, g.canTimeOut)}
 	case g.Groups > 1:
 		return Situation{Kind: Partitioned, N: g.Groups, Member: g.Leader.ID}
 	case g.full():

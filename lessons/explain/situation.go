@@ -133,6 +133,7 @@ type Situation struct {
 	Disconnected   bool                // for WriteTimedOut, whether the connection was reset before the timeout
 	NewMember      bool                // for VoterAdded, whether Member is new rather than a promoted learner
 	Partitioned    bool                // for NoQuorum, whether a partition is the cause; N is its largest side
+	ClocksStopped  bool                // for NoLeader, whether no running voter has a running clock
 	OneWay         bool                // for CommitBlocked and Partitioned, whether the cuts are one-way
 	Err            string              // for timeouts, the error that an external client received, or ""
 	Diagnosis      Diagnosis           // most likely cause of Violation

@@ -10,14 +10,14 @@ import (
 )
 
 // split reports whether the vote in the given term is split: no member can win it, not even one that has yet to
-// campaign.
+// campaign. Like the predicate split_vote, it does not count on members that are down.
 func (g *Connectivity) split(term raft.Term) bool {
 	undecided := 0
 	for _, m := range g.View.Members {
 		if m.Raft.Role == raft.Candidate && m.Raft.Term == term && g.canWin(m) {
 			return false
 		}
-		if g.IsVoter(m.ID) && !voted(m, term) {
+		if g.IsVoter(m.ID) && m.Up && !voted(m, term) {
 			undecided++
 		}
 	}
@@ -55,7 +55,7 @@ func (g *Connectivity) canWin(c *state.MemberView) bool {
 		}
 		counted := slices.ContainsFunc(c.Raft.Votes, func(v raft.Vote) bool { return v.ID == id && v.Granted })
 		given := m.Raft.Term == c.Raft.Term && m.Raft.Vote == c.ID
-		if counted || given || !voted(m, c.Raft.Term) && g.requestPending(c, m) {
+		if counted || given || m.Up && !voted(m, c.Raft.Term) && g.requestPending(c, m) {
 			n++
 		}
 	}

@@ -13,10 +13,11 @@ import (
 func (q *explainer) noLeader() {
 	chances := q.g.Electabilities()
 	wins := slices.ContainsFunc(chances, func(c Electability) bool { return c.CanWin })
+	stalled := slices.ContainsFunc(chances, func(c Electability) bool { return c.Blocker == BlockedByDisk })
 	switch kind := q.a.Situation.Kind; {
 	case q.g.MaxConnected < q.g.Quorum:
 		q.a.Reason, q.a.Situation.N = TooFewConnected, q.g.MaxConnected
-	case !wins && kind != SplitVote && !q.g.CanCommit:
+	case !wins && (kind != SplitVote || stalled) && !q.g.CanCommit:
 		q.a.Reason = NoElectableMember
 	case kind == NoLeader:
 		q.a.Reason = TimersRunning
@@ -48,7 +49,7 @@ func (q *explainer) nextTimer() (who raft.ID, left int) {
 	best := 0
 	for _, m := range q.g.View.Members {
 		ticks := m.Raft.Timeout - m.Raft.Elapsed
-		if q.g.IsVoter(m.ID) && q.ticks(m) && !m.IsLeader() && (who == raft.None || ticks < best) {
+		if q.g.canTimeOut(m) && !m.IsLeader() && (who == raft.None || ticks < best) {
 			who, best = m.ID, ticks
 		}
 	}
@@ -58,6 +59,11 @@ func (q *explainer) nextTimer() (who raft.ID, left int) {
 // ticks reports whether m is running and its clock has not stopped.
 func (q *explainer) ticks(m *state.MemberView) bool {
 	return q.g.Running(m.ID) && q.g.after(m, q.g.View.At, 1) != never
+}
+
+// canTimeOut reports whether m is a running voter whose clock has not stopped.
+func (g *Connectivity) canTimeOut(m *state.MemberView) bool {
+	return g.IsVoter(m.ID) && g.Running(m.ID) && g.after(m, g.View.At, 1) != never
 }
 
 // millis converts ticks to milliseconds.

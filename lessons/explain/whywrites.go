@@ -104,7 +104,7 @@ func (q *explainer) missing(have *Members) {
 	}
 	q.absent(func(id raft.ID) bool { return !have.Has(id) })
 	q.group(Fails, Unreachable, rest(func(id raft.ID) bool {
-		return q.g.Running(id) && id != from && !q.g.Connected(from, id)
+		return q.g.Running(id) && q.g.Running(from) && id != from && !q.g.Connected(from, id)
 	}))
 	if q.g.leaderWith(&q.a.Situation) != nil {
 		q.group(Neutral, InFlightTo, rest(func(id raft.ID) bool { return id == from || q.g.Connected(from, id) }))
@@ -176,7 +176,7 @@ func (q *explainer) dropped() {
 // sides lists the members of each partition.
 func (q *explainer) sides() {
 	for side := range q.g.Groups {
-		with := q.pick(func(m *state.MemberView) bool { return q.g.Group(m.ID) == side })
+		with := q.pick(func(m *state.MemberView) bool { return m.Up && q.g.Group(m.ID) == side })
 		up, speaker, leads := 0, raft.None, raft.None
 		for _, id := range with.All() {
 			if q.g.IsVoter(id) && q.g.Running(id) {

@@ -51,6 +51,7 @@ var variants = [...]struct {
 	{".no-fsync", func(s *explain.Situation) bool { return s.NoFsync }},
 	{".partitioned", func(s *explain.Situation) bool { return s.Partitioned }},
 	{".one-way", func(s *explain.Situation) bool { return s.OneWay }},
+	{".clocks-stopped", func(s *explain.Situation) bool { return s.ClocksStopped }},
 	{".joint", func(s *explain.Situation) bool { return s.Joint }},
 	{".uncertain", func(s *explain.Situation) bool { return s.Uncertain }},
 	{".several", func(s *explain.Situation) bool { return s.Affected != 0 }},

@@ -39,7 +39,9 @@ var advices = []advice{
 		return g.Up == g.Voters && g.Groups == 1
 	}, "advice.crash"},
 	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Up < g.Voters }, "advice.restart"},
-	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups == 1 && g.Voters > 2 }, "advice.cut"},
+	{1, false, func(g *explain.Connectivity, v *state.View) bool {
+		return g.Groups == 1 && g.Voters > 2 && len(v.Faults()) == 0
+	}, "advice.cut"},
 	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups > 1 }, "advice.heal"},
 	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups == 1 }, "advice.help"},
 }
@@ -109,7 +111,7 @@ func (t *repl) advise() {
 	}
 	v := t.s.View()
 	g := explain.ConnectivityOf(v)
-	if g.CanCommit && t.suggestRead() {
+	if g.CanCommit && (t.suggestRead() || g.Leader.HasAlarm(api.AlarmNoSpace) && t.adviseOtherRemedy()) {
 		return
 	}
 	for i := range advices {

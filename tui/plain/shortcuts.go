@@ -102,21 +102,31 @@ func (t *repl) restart() {
 
 // repair resumes paused members, heals the network and restarts the members that are down.
 func (t *repl) repair() {
-	var paused []string
-	for _, m := range t.s.View().Members {
+	v := t.s.View()
+	var paused, lines []string
+	for _, m := range v.Members {
 		if m.Up && m.Paused {
 			paused = append(paused, i18n.Member(m.ID))
 		}
 	}
 	if len(paused) > 0 {
-		t.execute("resume " + strings.Join(paused, " "))
+		lines = append(lines, "resume "+strings.Join(paused, " "))
 	}
-	if len(down(t.s.View())) == 0 {
-		t.command("heal")
+	if !v.Links.Healthy() {
+		lines = append(lines, "heal")
+	}
+	if ids := down(v); len(ids) > 0 {
+		lines = append(lines, "restart "+strings.Join(i18n.MemberNames(ids), " "))
+	}
+	if len(lines) == 0 {
+		t.say("plain.nothing-to-mend")
 		return
 	}
-	t.execute("heal")
-	t.restart()
+	last := len(lines) - 1
+	for _, line := range lines[:last] {
+		t.execute(line)
+	}
+	t.command(lines[last])
 }
 
 // down returns the members that are down and can be restarted.

@@ -41,11 +41,15 @@ func (t *repl) status() {
 	for _, g := range groups {
 		var who []raft.ID
 		for _, m := range v.Members {
-			if slices.Contains(g.kinds, explain.MemberSituation(v, m.ID).Kind) {
+			if slices.Contains(g.kinds, explain.MemberSituation(v, m.ID).Kind) && (m.Up || !v.IsRemoved(m.ID)) {
 				who = append(who, m.ID)
 			}
 		}
-		if len(who) > 0 {
+		if len(who) > 1 && g.kinds[0] == explain.Leading { // without their terms, it would read like a violation
+			for _, id := range who {
+				t.say("plain.leader-of-term", "who", i18n.Member(id), "term", v.Member(uint64(id)).Raft.Term)
+			}
+		} else if len(who) > 0 {
 			t.say("plain.group", "what", g.words[t.lang()], "who", i18n.MemberList(t.lang(), who))
 		}
 	}

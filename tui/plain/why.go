@@ -49,8 +49,40 @@ func (t *repl) why(which string) {
 			t.reason(sc, &now)
 			return
 		}
-		t.explainPast(t.topic)
+		if !t.explainWrite(sc) {
+			t.explainPast(t.topic)
+		}
 	}
+}
+
+// explainWrite explains the write that the topic is about as it stands now, and reports whether it did. The replicas
+// that an unacknowledged write had when it was narrated say nothing about its fate.
+func (t *repl) explainWrite(sc *explain.Instant) bool {
+	m := t.topic.situation
+	o, e := explain.RequestOf(sc.View, &m), t.s.Event(t.topic.at)
+	if o == nil || e == nil {
+		return false
+	}
+	switch m.Kind {
+	case explain.WriteRequested, explain.Replicating, explain.CommitBlocked:
+		if o.State != api.OpPending || e.At == t.s.Now() {
+			return false
+		}
+		if now := explain.RequestSituation(sc, o); now.Kind != explain.RequestWaiting {
+			m = now
+		}
+		t.reason(sc, &m)
+	case explain.WriteTimedOut:
+		if w := trace.WritePathOf(recorded(t.s), o); w.Committed || w.Replaced {
+			t.sentence(requesttext.Outcome(t.lang(), w))
+			t.topic = topic{at: t.inquire(sc, new(explain.Explain(sc, &m)))}
+		} else {
+			t.reason(sc, &m)
+		}
+	default:
+		return false
+	}
+	return true
 }
 
 // stillHolds reports whether the current situation, now, continues the narrated situation m, for the same request.

@@ -36,6 +36,7 @@ type Leg struct {
 	Member, Peer raft.ID // members that Reason refers to
 	From, To     clock.Time
 	Unfinished   bool // whether the leg was unfinished when the client stopped waiting
+	Election     bool // whether the leg ends with the election of the next leader rather than with its Stage
 }
 
 // Duration returns the duration of the leg.
@@ -90,6 +91,7 @@ func (f *finder) plan() []Leg {
 	if f.decided != raft.None && f.decided != w.Leader {
 		plan = append(plan, Leg{
 			Stage: Commit, StageMember: w.Leader, Reason: LeadershipLost, Peer: f.successor, To: f.electedAt,
+			Election: true,
 		})
 	}
 	// f.by is None if the leader's own replica completed the quorum.

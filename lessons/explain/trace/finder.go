@@ -129,6 +129,8 @@ func (f *finder) message(e *event.Event) {
 		f.span(m.To, Append).lost = true
 	case e.Kind == event.Lost && m.Type == raft.MsgAppResp && m.Index >= f.w.Index && !m.Reject:
 		f.span(m.From, Ack).lost = true
+	case e.Kind == event.Lost && m.From == f.decided && !f.span(m.To, Commit).Done():
+		f.span(m.To, Commit).lost = true
 	case e.Kind == event.Handle && carries && f.appends(e):
 		f.gone[m.To-1] = false // a later leader may replicate a truncated entry again
 		f.reach(m.To, Append, f.span(m.From, Append).To, e).sent = m.SentAt

@@ -7,6 +7,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 )
@@ -30,6 +31,7 @@ type Adviser struct {
 	queue  []Remedy         // remedies that have not failed yet
 	trying *attempt
 	remedy Remedy
+	freeAt clock.Time // time by which the disk operations that are in progress have ended
 }
 
 // attempt is the trial of one remedy.
@@ -57,7 +59,26 @@ func NewAdviser(s *session.Session, m *explain.Situation) (*Adviser, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Adviser{base: base, broken: broken, queue: remedies(s.View(), broken)}, nil
+	v := s.View()
+	return &Adviser{base: base, broken: broken, queue: remedies(v, broken), freeAt: disksFreeAt(v, s.Now())}, nil
+}
+
+// maxDiskWait is the longest time for which a trial waits for a disk operation.
+const maxDiskWait = 30 * clock.Second
+
+// disksFreeAt returns the time by which the disk operations that are in progress at the time now have ended. Repairing
+// a slow disk does not shorten them, so a remedy cannot be judged earlier.
+func disksFreeAt(v *state.View, now clock.Time) clock.Time {
+	at := now
+	for _, m := range v.Members {
+		if m.Up {
+			at = max(at, m.Disk.BusyUntil)
+		}
+		if m.Up && m.Disk.Slow() && m.Disk.Syncing {
+			at = max(at, now+m.Disk.FsyncLatency)
+		}
+	}
+	return min(at, now+maxDiskWait)
 }
 
 // Remedy returns the remedy that worked. Its Kind is empty until the adviser is done, and if it was canceled.
@@ -115,13 +136,16 @@ func (a *Adviser) continueAttempt(events int) error {
 		_, err := t.s.Exec(probe)
 		return err
 	case t.working && now-t.worksSince >= stableElections*electionTime(timing):
-		if op := v.OpByTag(probeTag); op == nil || op.State == api.OpPending || op.NoResponse() {
+		if op := v.OpByTag(probeTag); op == nil || op.State == api.OpPending || op.NoResponse() || outOfSpace(v) {
 			return a.discardAttempt()
 		}
 		a.remedy = a.queue[0]
 		a.remedy.After = t.worksSince - t.issuedAt
+		if len(a.remedy.Commands) > 0 && a.remedy.Kind != NewCluster {
+			a.remedy.Failing = failing(v)
+		}
 		return a.Cancel()
-	case !t.working && now-t.issuedAt > recoveryElections*electionTime(timing):
+	case !t.working && now-max(t.issuedAt, a.freeAt) > recoveryElections*electionTime(timing):
 		return a.discardAttempt()
 	}
 	return nil

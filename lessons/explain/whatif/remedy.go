@@ -19,6 +19,7 @@ type Remedy struct {
 	Commands []string   // command lines, to be issued in order
 	Member   raft.ID    // member that is awaited or replaced, or from which the new cluster is formed
 	After    clock.Time // time from the last command to the recovery
+	Failing  []raft.ID  // members that cannot start even after the commands
 }
 
 // RemedyKind classifies a Remedy. Its value is part of a message catalog key.
@@ -31,6 +32,7 @@ const (
 	WaitForMember RemedyKind = "wait-member" // Member gets back in touch by itself
 	HealAll       RemedyKind = "heal-all"    // heal the network, and resume and restart members, as the heal key does
 	Repair        RemedyKind = "repair"      // also end chaos, and repair disks and clocks
+	FreeSpace     RemedyKind = "free-space"  // get below the quota, and disarm the NOSPACE alarm
 	Replace       RemedyKind = "replace"     // remove Member and add a new member
 	NewCluster    RemedyKind = "new-cluster" // restart Member with --force-new-cluster
 	NoRemedy      RemedyKind = "none"        // nothing that was tried works
@@ -55,6 +57,14 @@ func remedies(v *state.View, broken raft.ID) []Remedy {
 			Remedy{Kind: Repair, Commands: slices.Concat(repairs, heal, resume, restart)})
 	}
 	first := slices.Concat(repairs, heal, resume)
+	if stuck := commandFor(v, "restart", func(m *state.MemberView) bool {
+		return m.Up && m.Disk.BusyUntil > v.At+maxDiskWait
+	}); stuck != nil {
+		list = append(list, Remedy{Kind: Repair, Commands: slices.Concat(first, restart, stuck)})
+	}
+	if outOfSpace(v) {
+		list = append(list, spaceRemedies(v, slices.Concat(first, restart))...)
+	}
 	survivors := slices.DeleteFunc(slices.Clone(v.Members), func(m *state.MemberView) bool {
 		return len(m.Disk.Files) == 0 || m.JoinRejected() || v.IsRemoved(m.ID)
 	})
@@ -77,20 +87,52 @@ func remedies(v *state.View, broken raft.ID) []Remedy {
 
 // memberCommands returns the commands, if any, that resume the paused members and start those that are down.
 func memberCommands(v *state.View) (resume, restart []string) {
-	command := func(name string, applies func(*state.MemberView) bool) []string {
-		words := []string{name}
-		for _, m := range v.Members {
-			if applies(m) && !v.IsRemoved(m.ID) {
-				words = append(words, api.MemberName(m.ID))
-			}
+	return commandFor(v, "resume", func(m *state.MemberView) bool { return m.Up && m.Paused }),
+		commandFor(v, "restart", v.AwaitsRestart)
+}
+
+// commandFor returns the named command for the members to which it applies, or nil if there are none.
+func commandFor(v *state.View, name string, applies func(*state.MemberView) bool) []string {
+	words := []string{name}
+	for _, m := range v.Members {
+		if applies(m) && !v.IsRemoved(m.ID) {
+			words = append(words, api.MemberName(m.ID))
 		}
-		if len(words) == 1 {
-			return nil
-		}
-		return []string{strings.Join(words, " ")}
 	}
-	return command("resume", func(m *state.MemberView) bool { return m.Up && m.Paused }),
-		command("restart", v.AwaitsRestart)
+	if len(words) == 1 {
+		return nil
+	}
+	return []string{strings.Join(words, " ")}
+}
+
+// failing returns the members that are down because of an error.
+func failing(v *state.View) (ids []raft.ID) {
+	for _, m := range v.Members {
+		if m.DownWithError() && !v.IsRemoved(m.ID) {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
+}
+
+// outOfSpace reports whether the leader rejects puts because of the NOSPACE alarm.
+func outOfSpace(v *state.View) bool {
+	lead := v.Leader()
+	return lead != nil && lead.HasAlarm(api.AlarmNoSpace)
+}
+
+// spaceRemedies returns the ways to end the NOSPACE alarm, after the commands first. The last one sets etcd's default
+// quota of 2 GiB.
+func spaceRemedies(v *state.View, first []string) (list []Remedy) {
+	defrag := commandFor(v, "defrag", func(*state.MemberView) bool { return true })
+	for _, free := range [][]string{
+		nil,
+		slices.Concat([]string{"compact now", "run 1s"}, defrag, []string{"run 1s"}),
+		{"flag quota-backend-bytes 2147483648"},
+	} {
+		list = append(list, Remedy{Kind: FreeSpace, Commands: slices.Concat(first, free, []string{"alarm disarm", "run 1s"})})
+	}
+	return list
 }
 
 // repairCommands returns the commands that end chaos and the faults of disks and clocks, which the heal key does not.
@@ -132,5 +174,5 @@ func trouble(v *state.View, m *explain.Situation) (broken raft.ID, found bool) {
 	if x != nil && !v.IsRemoved(who) && (!x.Up || x.Paused || works && !takesPart(v, who)) {
 		return who, v.Conf() != nil
 	}
-	return raft.None, !works && v.Conf() != nil
+	return raft.None, (!works || outOfSpace(v)) && v.Conf() != nil
 }

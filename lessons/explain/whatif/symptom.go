@@ -68,6 +68,9 @@ func electionTime(t *config.Timing) clock.Time { return t.Ticks(t.ElectionMax) }
 // symptomOf returns the symptom that the situation m describes, or nil, and the last event that can have caused it.
 func symptomOf(s *session.Session, at *explain.Instant, m *explain.Situation) (symptom, uint64) {
 	pos, now := at.Pos, max(at.Now, at.View.At)
+	if pos == s.Pos() { // time can pass without events, for example when all clocks have stopped
+		now = max(now, s.Now())
+	}
 	e := s.Event(m.Event)
 	if e != nil && e.InjectsFault() && m.Kind != explain.InvariantViolated && m.Kind != explain.LostWrite {
 		return nil, 0 // the situation is the fault itself

@@ -65,6 +65,8 @@ func legLine(l i18n.Lang, w *trace.WritePath, leg *trace.Leg) string {
 	switch {
 	case leg.Unfinished:
 		message = i18n.Text("write-path.waits")
+	case leg.Election:
+		message = i18n.Text("write-path.elected")
 	case at.Done() && leg.To < at.To: // the message was queued at its sender
 		message = i18n.Text("write-path.leaves")
 	}

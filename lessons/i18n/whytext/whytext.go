@@ -43,7 +43,11 @@ func Finding(l i18n.Lang, f *whatif.Finding) string {
 
 // Remedy describes a remedy that has been tried. It returns "" if r has no Kind.
 func Remedy(l i18n.Lang, r *whatif.Remedy) string {
-	return formatRemedy(l, repairs[string(r.Kind)], r)
+	text := formatRemedy(l, repairs[string(r.Kind)], r)
+	if len(r.Failing) > 0 {
+		text += l.Space() + i18n.Text("repair-more.failing").In(l, "who", i18n.MemberList(l, r.Failing))
+	}
+	return text
 }
 
 // RemedyHint is like Remedy, but short enough for the banner. It returns "" if there is nothing for the user to do.
