@@ -150,7 +150,7 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 	names := e.mode.clientNames().With(e.session.View())
 	switch {
 	case e.stall != nil:
-		text, _ := i18n.Explain(l, &e.why)
+		text, _ := names.Explain(l, &e.why)
 		reason, remedy := e.stall.Explain(l, &e.instant)
 		text.Text, text.Reason = e.stall.Describe(l), cmp.Or(reason, text.Text)
 		return text, []i18n.EvidenceLine{{Text: remedy}}

@@ -45,6 +45,7 @@ func examples(kind explain.Kind) (all []*explain.Situation) {
 		func(s *explain.Situation) { s.NoFsync = true },
 		func(s *explain.Situation) { s.Partitioned = true },
 		func(s *explain.Situation) { s.OneWay = true },
+		func(s *explain.Situation) { s.ClocksStopped = true },
 		func(s *explain.Situation) { s.Joint = true },
 		func(s *explain.Situation) { s.Uncertain = true },
 		func(s *explain.Situation) { s.Affected = 1<<1 | 1<<2 },

@@ -32,7 +32,7 @@ func TestUnusualFaultsAreDescribedTruly(t *testing.T) {
 		{quota + "; run 500ms | mend", "No link is faulty", "network has healed"},
 		{quota + " | run 500ms", "flag quota-backend-bytes 2147483648, then alarm disarm", "compact"},
 		{clock + "| crash n3", "the clocks have stopped", "timers are running"},
-		{clock + "crash n3; run 3s | why", "It takes “clock", "expires in"},
+		{clock + "crash n3; run 3s | why", `It takes "clock`, "expires in"},
 		{clock + "crash n3; run 3s; put a 2; run 500ms | why", "proposal was lost", "root cause"},
 		{"crash n1; member remove n1; run 1s | status", "Leader: n3.", "Down"},
 		{"isolate n5; crash n1; run 100ms | status", "Connected: n2, n3 and n4.", "Connected: n1"},

@@ -205,6 +205,9 @@ func (t *repl) reason(sc *explain.Instant, m *explain.Situation) {
 	t.topic = topic{at: t.inquire(sc, &a)}
 }
 
+// straightQuotes replaces the quotation marks of a finding, which a dumb terminal cannot show.
+var straightQuotes = strings.NewReplacer("“", `"`, "”", `"`)
+
 // inquire prints the cause of a's situation that replays show, and a remedy. It returns the event to explain next.
 func (t *repl) inquire(sc *explain.Instant, a *explain.Explanation) uint64 {
 	q, err := whatif.NewInquiry(t.s, sc, &a.Situation)
@@ -215,7 +218,7 @@ func (t *repl) inquire(sc *explain.Instant, a *explain.Explanation) uint64 {
 	f := q.Finding()
 	if text := whytext.Finding(t.lang(), f); text != "" && text != t.finding {
 		t.finding = text
-		t.print(text)
+		t.print(straightQuotes.Replace(text))
 		if line := f.TwinCommand(); line != "" && t.lesson == nil {
 			t.say("finding.type-twin", "command", line)
 		}
