@@ -175,7 +175,12 @@ func (t *repl) shellLine(v *lessons.PlayerView) {
 // notePrinted starts tracking the output of an etcdctl command before the lesson advances time. Tables are printed
 // without borders, which a screen reader cannot speak.
 func (t *repl) notePrinted() {
-	if e := t.s.Event(t.s.Pos()); e.StartedOps() != (api.OpRange{}) && e.Request().Caller.WriteOut == "table" {
+	e := t.s.Event(t.s.Pos())
+	var by *api.Caller
+	if e.StartedOps() != (api.OpRange{}) {
+		by = e.Request().Caller // nil for unlock, which starts an operation without being a request
+	}
+	if by != nil && by.WriteOut == "table" {
 		t.pending = append(t.pending, e.StartedOps())
 	} else {
 		t.printer.Track(e)

@@ -22,7 +22,7 @@ func checkSpeakable(t *testing.T, lang i18n.Lang, text string) {
 			continue
 		}
 		for _, r := range line {
-			known := strings.ContainsRune(" \n.,:;?!'\"()[]<>|/=-+_#@%&*，。：；？！、（）", r)
+			known := strings.ContainsRune(" \n.,:;?!'\"()[]<>|/=-+_#@%&*，。：；？！、（）“”", r)
 			if !known && !unicode.IsDigit(r) && !unicode.IsLetter(r) || lang == i18n.English && r > unicode.MaxASCII {
 				t.Errorf("%q is not speakable in %q", r, line)
 				break

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/config"
+	"etcdscope/lessons"
 )
 
 // TestUnusualFaultsAreDescribedTruly checks the answer to the last commands, after "|", of sequences that once got an
@@ -49,5 +50,13 @@ func TestUnusualFaultsAreDescribedTruly(t *testing.T) {
 				t.Errorf("want %q and no %q in the answer:%s", c.want, c.never, answer)
 			}
 		})
+	}
+}
+
+// TestUnlockInALesson plays a lesson with a command that starts an operation but is not a request.
+func TestUnlockInALesson(t *testing.T) {
+	l, _ := lessons.Find("lock-queue")
+	if out := converse(t, Options{Lesson: l}, typed(l)...); !strings.Contains(out, "unlock") {
+		t.Errorf("the lesson does not get to unlock:\n%s", out)
 	}
 }
