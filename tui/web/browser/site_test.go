@@ -121,7 +121,7 @@ func TestSite(t *testing.T) {
 	t.Run("search", func(t *testing.T) {
 		p := open(t, "/demos.html")
 		p.click("#find")
-		p.press("Figure raft")
+		p.press("Figure 7 raft")
 		const found = `[...document.querySelectorAll("main li a")]
 			.filter(a => a.checkVisibility()).map(a => a.textContent).join()`
 		p.waitFor(found + `.startsWith("Figure") && !` + found + `.includes(",")`)
