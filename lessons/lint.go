@@ -87,8 +87,10 @@ func (w *linter) title(l *Lesson) {
 		text string
 		most int
 	}{
-		{l.Title[i18n.English], maxTitle}, {l.Title[i18n.Chinese], maxTitle},
-		{l.Subtitle[i18n.English], maxSubtitle}, {l.Subtitle[i18n.Chinese], maxSubtitle},
+		{l.Title[i18n.English], maxTitle},
+		{l.Title[i18n.Chinese], maxTitle},
+		{l.Subtitle[i18n.English], maxSubtitle},
+		{l.Subtitle[i18n.Chinese], maxSubtitle},
 	} {
 		if n := len([]rune(t.text)) + chinese(t.text); n > t.most {
 			w.problem(l.TitleLine, i18n.Text("fix.long-title"), "title", t.text, "n", n, "of", t.most)

@@ -97,18 +97,7 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 		reached, err = p.RunTo(clock.Time(ticks)*10*clock.Millisecond, 0)
 		word = fmt.Sprintf("reached %t at %v, event %d\n", reached, p.Session().View().At, p.Session().Pos())
 	case "rununtil":
-		var ticks int
-		d.ScanArgs(t, "tick", &ticks)
-		if _, bad := p.Session().Exec("break " + d.Input); bad != nil {
-			d.Fatalf(t, "%v", bad)
-		}
-		p.Session().BeginLessonStep() // setting the breakpoint is not a move of the learner
-		var hit *session.Breakpoint
-		hit, err = p.Session().WithBreakpoints(func() error {
-			_, err := p.RunTo(clock.Time(ticks)*10*clock.Millisecond, 0)
-			return err
-		})
-		word = fmt.Sprintf("holds %t at %v, event %d\n", hit != nil, p.Session().View().At, p.Session().Pos())
+		word, err = runUntil(t, p, d)
 	case "showme":
 		err = p.ShowSolution()
 	case "choose":
@@ -202,4 +191,20 @@ func showQuestion(q *QuestionView, line func(string, bool, string, ...any)) {
 			f.Given[i18n.English], f.Expected[i18n.English], f.Correct, f.Confirmed, f.Reason[i18n.English],
 			f.ExpectedReason[i18n.English])
 	}
+}
+
+// runUntil runs the player until a predicate holds or a tick is reached.
+func runUntil(t *testing.T, p *Player, d *datadriven.TestData) (string, error) {
+	t.Helper()
+	var ticks int
+	d.ScanArgs(t, "tick", &ticks)
+	if _, bad := p.Session().Exec("break " + d.Input); bad != nil {
+		d.Fatalf(t, "%v", bad)
+	}
+	p.Session().BeginLessonStep() // setting the breakpoint is not a move of the learner
+	hit, err := p.Session().WithBreakpoints(func() error {
+		_, err := p.RunTo(clock.Time(ticks)*10*clock.Millisecond, 0)
+		return err
+	})
+	return fmt.Sprintf("holds %t at %v, event %d\n", hit != nil, p.Session().View().At, p.Session().Pos()), err
 }

@@ -37,12 +37,12 @@ func (a *arena) keepOrIntern(b []byte, more int) []byte {
 	return b
 }
 
-// pin returns b, or its interned copy if b is large. The copy stays interned as long as the block exists.
-func (k *block) pin(b []byte) []byte {
-	if len(b) < minInterned {
-		return b
+// pin returns value, or its interned copy if value is large. The copy stays interned as long as the block exists.
+func (b *block) pin(value []byte) []byte {
+	if len(value) < minInterned {
+		return value
 	}
-	b, handle := intern(b)
-	k.values = append(k.values, handle)
-	return b
+	value, handle := intern(value)
+	b.values = append(b.values, handle)
+	return value
 }

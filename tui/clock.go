@@ -294,7 +294,7 @@ func (a *App) DemoSegment() (int, i18n.String) {
 	return n, segment.Text
 }
 
-// tick advances the clock by the wall time since the previous frame, and serves external clients. The first call after a
+// tick advances the clock by the wall time since the previous frame, and serves external clients. The first call after
 // a pause only records now.
 func (a *App) tick(now time.Time) {
 	c, server := &a.clock, &a.server

@@ -26,8 +26,10 @@ const (
 	Checkpoints = 48 << 20
 	// Input is for the parsed commands of one file or share code.
 	Input = 160 << 20
-	// Line is for the values that one command line expands to, and Lesson for those of all lines of a lesson.
-	Line, Lesson = 32 << 20, 32 << 20
+	// Line is for the values that one command line expands to.
+	Line = 32 << 20
+	// Lesson is for the values that all lines of a lesson expand to.
+	Lesson = 32 << 20
 	// Transfer is for each stage in which data passes between clients and members: requests being received, requests
 	// pending, results read from a store, and responses being sent.
 	Transfer = 80 << 20

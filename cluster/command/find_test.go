@@ -42,7 +42,7 @@ func TestConditionErrors(t *testing.T) {
 		suggestion string
 	}{
 		{"find stale-raed", errdefs.Unknown, 6, "stale-read"},
-		{"break electon", errdefs.Unknown, 7, "election"},
+		{"break elektion", errdefs.Unknown, 7, "election"},
 		{"find up(n1) then  trem(n1) > 1", errdefs.Unknown, 19, "term"},
 		{"find up(n1) then", errdefs.Missing, 17, ""},
 		{"find snapshot --form start", errdefs.Unknown, 15, "--from"},

@@ -73,7 +73,7 @@ func (c *conn) hold(r *bufio.Reader) bool {
 		return err == nil
 	case <-*thaw:
 		err := c.SetReadDeadline(time.Now())
-		<-read
+		<-read //nolint:errcheck // the read ends with the deadline that was just set
 		return err == nil
 	}
 }

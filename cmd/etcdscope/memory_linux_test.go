@@ -2,9 +2,8 @@ package main
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
-	"io"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -18,6 +17,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 
 	"etcdscope/cluster/budget"
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/scopetest/effort"
 )
@@ -83,7 +83,11 @@ func (m *measured) sample() {
 // noise returns the nth value. Values are incompressible and all different, so that they cannot be shared by accident.
 func noise(n, size int) []byte {
 	value := make([]byte, size)
-	_, _ = io.ReadFull(rand.NewChaCha8([32]byte{byte(n), byte(n >> 8), byte(n >> 16)}), value)
+	for i := 0; i < size; i += 8 {
+		var word [8]byte
+		binary.LittleEndian.PutUint64(word[:], clock.Rand(uint64(n), 0, 0, 0, uint64(i)))
+		copy(value[i:], word[:])
+	}
 	return value
 }
 

@@ -2,11 +2,11 @@ package monitor
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
 	"etcdscope/cluster/state"
@@ -41,10 +41,12 @@ func panel(v *state.View, l i18n.Lang, w, h int) *Panel {
 
 // TestReadBack compares the cells of the panel with the state, at random sizes.
 func TestReadBack(t *testing.T) {
-	random := rand.New(rand.NewPCG(effort.Seed(), 0))
+	var draws uint64
 	for _, v := range views(t, effort.Pick(20, 100, 1000)) {
 		for _, l := range i18n.Langs() {
-			w, h := 40+random.IntN(161), 19+random.IntN(41)
+			draws++
+			size := clock.Rand(effort.Seed(), 0, 0, 0, draws)
+			w, h := 40+int(size%161), 19+int(size>>32%41)
 			p := panel(v, l, w, h)
 			top := p.Draw(p.Frame.Bounds()).H
 			text := p.Frame.Trimmed()

@@ -71,7 +71,7 @@ func (s schedule) duration(reading time.Duration) time.Duration {
 // at returns the virtual time after the given fraction, from 0 to 1, of the segment's motion.
 func (s schedule) at(fraction float64) clock.Time {
 	hops := fraction * s.hops()
-	i, _ := slices.BinarySearchFunc(s.points, hops, func(k keyframe, hops float64) int { return cmp.Compare(k.hops, hops) })
+	i, _ := slices.BinarySearchFunc(s.points, hops, func(k keyframe, h float64) int { return cmp.Compare(k.hops, h) })
 	if i == 0 || i == len(s.points) {
 		return s.points[max(i-1, 0)].at
 	}

@@ -2,12 +2,12 @@ package whatif_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/fault"
 	"etcdscope/cluster/session"
@@ -122,11 +122,18 @@ func TestEveryFaultIsPlanted(t *testing.T) {
 type scenario struct {
 	t      *testing.T
 	s      *session.Session
-	random *rand.Rand
+	seed   uint64
+	draws  uint64
 	f      raft.ID
 	names  *strings.Replacer
 	cause  uint64
 	needed []uint64
+}
+
+// intN returns a random number below n.
+func (c *scenario) intN(n int) int {
+	c.draws++
+	return int(clock.Rand(c.seed, 0, 0, 0, c.draws) % uint64(n))
 }
 
 // cast assigns the letters of the scripts to the members, according to their current roles.
@@ -135,7 +142,10 @@ func (c *scenario) cast() {
 	v := c.s.View()
 	lead := v.Leader().ID
 	others := slices.DeleteFunc(slices.Clone(v.Voters()), func(id raft.ID) bool { return id == lead })
-	c.random.Shuffle(len(others), func(i, j int) { others[i], others[j] = others[j], others[i] })
+	for i := range others {
+		j := c.intN(i + 1)
+		others[i], others[j] = others[j], others[i]
+	}
 	c.f = others[0]
 	c.names = strings.NewReplacer("L", api.MemberName(lead), "F", api.MemberName(c.f), "G", api.MemberName(others[1]))
 }
@@ -144,7 +154,7 @@ func (c *scenario) play(script string) {
 	for line := range strings.SplitSeq(script, "; ") {
 		switch line[0] {
 		case '?':
-			c.addDecoys(c.random.IntN(2))
+			c.addDecoys(c.intN(2))
 			continue
 		case '!':
 			c.cause, line = c.s.Pos()+1, line[1:]
@@ -157,7 +167,7 @@ func (c *scenario) play(script string) {
 
 func (c *scenario) addDecoys(n int) {
 	for range n {
-		c.play(decoys[c.random.IntN(len(decoys))])
+		c.play(decoys[c.intN(len(decoys))])
 	}
 }
 
@@ -168,15 +178,15 @@ func TestPlantedCause(t *testing.T) {
 	for i := range runs {
 		seed, p := effort.Seed()+uint64(i), plants[i*stride%len(plants)]
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			c := &scenario{t: t, random: rand.New(rand.NewPCG(seed, 0))}
-			c.s = start(t, config.Config{Nodes: 3 + 2*c.random.IntN(2), Seed: seed + 1})
-			for range c.random.IntN(3) {
+			c := &scenario{t: t, seed: seed}
+			c.s = start(t, config.Config{Nodes: 3 + 2*c.intN(2), Seed: seed + 1})
+			for range c.intN(3) {
 				c.cast()
-				c.play(pastDecoys[c.random.IntN(len(pastDecoys))])
+				c.play(pastDecoys[c.intN(len(pastDecoys))])
 			}
 			c.cast()
-			c.addDecoys(1 + c.random.IntN(2))
-			c.play(fmt.Sprintf("run %dms; %s", 20+c.random.IntN(200), p.script))
+			c.addDecoys(1 + c.intN(2))
+			c.play(fmt.Sprintf("run %dms; %s", 20+c.intN(200), p.script))
 			if played++; c.search(p) {
 				named++
 			}

@@ -87,7 +87,8 @@ func (r *Run) Campaign(p *Program, via raft.ID, ttl int64) {
 func RunPrograms(t *testing.T, runs int, check func(t *testing.T, in *view.Input, programs []*Program, w, h int)) {
 	t.Helper()
 	recipes := []Program{
-		{Lock: "job", Format: HexQueue}, {Lock: "选举/a", Format: DecimalQueue, Value: "\x1b[2J"},
+		{Lock: "job", Format: HexQueue},
+		{Lock: "选举/a", Format: DecimalQueue, Value: "\x1b[2J"},
 		{Lock: "/db/lead", Format: SingleKey, Value: "pg"},
 	}
 	for seed := range uint64(runs) {

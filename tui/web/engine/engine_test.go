@@ -9,7 +9,8 @@ import (
 )
 
 var isServerCode = regexp.MustCompile(
-	`^google.golang.org/grpc|/grpc-gateway/v2/runtime|/etcdserverpb/gw$|/prometheus/|/cluster/(grpc|http)server$|^net/http$`)
+	`^google.golang.org/grpc|/grpc-gateway/v2/runtime|/etcdserverpb/gw$|/prometheus/` +
+		`|/cluster/(grpc|http)server$|^net/http$`)
 
 // TestWithoutGRPC checks that the browser build excludes gRPC and the HTTP API, which it cannot use and which would be
 // more than a quarter of the download.
