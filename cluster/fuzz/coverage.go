@@ -31,8 +31,9 @@ func (t *Coverage) Add(o *Coverage) {
 var sessionGroups = []string{"time", "search", "session", "audience"}
 
 // excluded holds the commands that runs never contain. Rules are disabled only on request, and the commands of external
-// clients are tested in package grpcserver.
-var excluded = []string{"rule", "rules", "call", "outside"}
+// clients are tested in package grpcserver. The commands chaos and workload generate random runs themselves, which
+// package chaos checks; those runs use repair.
+var excluded = []string{"rule", "rules", "call", "outside", "client rename", "chaos", "workload", "repair"}
 
 // Commands returns the names of the commands that generated runs should cover.
 func Commands() (names []string) {

@@ -44,7 +44,11 @@ func TestLinks(t *testing.T) {
 		{mine, foreign + code},
 		{"etcdscope open ", code, "--site-url", "none"},
 	} {
-		if got := copiedBy(t, env, append([]string{"open"}, c[1:]...)...); got != c[0]+code {
+		want := c[0] + code
+		if strings.HasPrefix(want, "https:") { // a link escapes underscores for Markdown, and names the view
+			want = strings.ReplaceAll(want, "_", "%5F") + "/cluster"
+		}
+		if got := copiedBy(t, env, append([]string{"open"}, c[1:]...)...); got != want {
 			t.Errorf("after open %v, y copies %s", c[1:], got)
 		}
 	}

@@ -92,7 +92,7 @@ func TestSituationsAreVisible(t *testing.T) {
 		{"no quorum", steady + "crash n1\ncrash n3\ncrash n4\nput a 1 --via n2\nrun 8s", []string{
 			"No leader", "fewer can reach",
 		}},
-		{"before repair", twoLeaders + "heal", []string{"✗t1 ", "to be overwritten", "#4 ✓t2", "#4 cannot commit"}},
+		{"before repair", twoLeaders + "heal", []string{"✗t1 ", "to be overwritten", "#4 ✓t2", "▼ cannot commit"}},
 		{"after repair", twoLeaders + "heal\nrun until last(n2) == 5", []string{"✗t1 seat=cy", "(t2 no-op", "truncated"}},
 		{"truncated write", twoLeaders + "heal\nrun 300ms", []string{"waiting…", "#4 was truncated"}},
 		{"watched key", steady, []string{"c3 watches seat", "saw ana, rev 2"}},
