@@ -171,7 +171,7 @@ func TestLessonWithRealClient(t *testing.T) {
 	l.next()
 	l.predict("revision 2")
 	l.etcdctl("put x 0", l.put("x", "7", 2))
-	l.expect(`Start this step`)
+	l.expect(`You wrote something other than x=0`)
 	l.Key("u")
 	l.expect(`nothing to undo`)
 	conn := l.connect("put x 0")
@@ -204,7 +204,7 @@ func TestLessonWithRealClient(t *testing.T) {
 		return err
 	})
 	l.next()
-	l.expect(`End an alarm`)
+	l.expect(`Clearing a NOSPACE alarm`)
 }
 
 func TestAlarmLessonWithRealClient(t *testing.T) {
@@ -240,7 +240,7 @@ func TestAlarmLessonWithRealClient(t *testing.T) {
 	})
 	l.etcdctl("put seat ana", l.put("seat", "ana", 7))
 	l.next()
-	l.expect(`You have repaired`)
+	l.expect(`Diagnose with`)
 }
 
 func errOnly[T any](_ T, err error) error { return err }
