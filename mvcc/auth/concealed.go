@@ -7,8 +7,8 @@ import (
 
 // A run is saved as the commands that produced it, so a command must not contain a real password. Such a password is
 // concealed before it enters the simulation: it is replaced by its bcrypt hash, or by WrongPassword. etcd has no such
-// thing. Code that takes passwords from the network must conceal every one, even one that already looks concealed, or
-// else a hash would be as good as its password.
+// thing. Code that takes passwords from the network must conceal every one, even one that already looks concealed,
+// or else a hash would be as good as its password.
 
 // WrongPassword stands for a password that matched none of the user's hashes. It never authenticates.
 const WrongPassword = "$wrong$"
