@@ -96,7 +96,7 @@ var watchErrors = regexp.MustCompile(`^mvcc: (watcher range is empty|duplicate w
 
 // internalErrors matches store errors that never reach a client, because they indicate misuse or stop the member.
 var internalErrors = regexp.MustCompile(
-	`^mvcc: (.* inside a transaction|revision not found|the (db file|backend) is .*)$`)
+	`^mvcc: (.* inside a transaction|revision not found|the (db file|backend) (is|has) .*)$`)
 
 // TestErrors compares our error messages, and how etcdctl prints them, with etcd's table.
 func TestErrors(t *testing.T) {
