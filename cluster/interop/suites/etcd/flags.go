@@ -51,6 +51,9 @@ func parse(p process) (*flags, error) {
 	set.Func("initial-cluster-state", "", only("new"))
 	set.Func("auth-token", "", only("simple"))
 	for _, name := range config.FlagNames() {
+		if set.Lookup(name) != nil { // the certificate flags configure the real port, not the simulated member
+			continue
+		}
 		set.Func(name, "", func(v string) (err error) {
 			f.store, err = f.store.With(name, v)
 			return err
